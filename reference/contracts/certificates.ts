@@ -322,7 +322,7 @@ export interface CouncilView {
   readonly voted: RecordId | undefined;
   /**
    * Whether binding votes are split so that no proposal with the next number can get a quorum, until the stewards
-   * reopen that number. See `modules/manual/versions.md`.
+   * reopen that number. See `modules/manual/ordering.md`.
    */
   readonly undecidable: boolean;
   readonly ordering: OrderingView;

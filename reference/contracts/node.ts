@@ -248,8 +248,6 @@ export type NodeEvent =
 export interface TopicView extends TopicPolicy {
   /** The node that decides who may read a private topic. Topics of different openers may have the same name. */
   readonly opener?: Did;
-  /** The connected readers whose program is too old for private topics. */
-  readonly outdated?: readonly Did[];
   readonly records: number;
   readonly authors: number;
   readonly heads: number;

@@ -15,7 +15,7 @@ import { referenceLayers } from '#reference/layers/layers.ts';
 import { nameFault, normalName } from '#reference/layers/shared/names/names.ts';
 import { eventView } from '#reference/operations/events.ts';
 import { requestToJoin } from '#reference/operations/joining/requests.ts';
-import { methodNamed, methods, prepareMethod } from '#reference/operations/methods.ts';
+import { isMethod, methods, prepareMethod } from '#reference/operations/methods.ts';
 import { ownAddressesOf } from '#reference/operations/network/reachable.ts';
 import { commandsHere } from '#reference/terminal/commands-here.ts';
 import { asNodeError, NodeError, withNodeErrors, type NodeErrorCode } from './nodes/errors.ts';
@@ -206,9 +206,8 @@ const start = async (directory: string, options: NodeOptions): Promise<RunningNo
       if (isStopping) throw new NodeError('node_not_running', 'this node was stopped');
       const call = prepareMethod(method, params);
       const run = () => call(node);
-      const name = methodNamed(method);
       const answer = await withNodeErrors(() =>
-        name && methods[name].changes ? changes.ask(run) : run(),
+        isMethod(method) && methods[method].changes ? changes.ask(run) : run(),
       );
       if (!answer.ok) throw new NodeError(answer.status as NodeErrorCode, answer.reason);
       return structuredClone(answer.value) as ReturnType<NodeMethods[typeof method]>;

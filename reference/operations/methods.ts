@@ -20,7 +20,6 @@ import { networkMethods } from './network/methods.ts';
 import { paymentMethods } from './payments/methods.ts';
 import { quarantineMethods } from './quarantine/methods.ts';
 import type { MethodAnswer, Method } from './shared/method.ts';
-import { currentName } from './shared/old-names.ts';
 import { snapshotMethods } from './snapshot/methods.ts';
 import { telemetryMethods } from './telemetry/methods.ts';
 import { topicMethods } from './topics/methods.ts';
@@ -57,13 +56,8 @@ export type ResultOf<Name extends string> = Name extends MethodName
   ? Extract<Awaited<ReturnType<Methods[Name]['run']>>, { readonly ok: true }>['value']
   : Json;
 
-const isMethod = (name: string): name is MethodName => Object.hasOwn(methods, name);
-
-/** The current name of a method, given its current or its old name. Returns undefined if there is no such method. */
-export const methodNamed = (name: string): MethodName | undefined => {
-  const current = currentName(name);
-  return isMethod(current) ? current : undefined;
-};
+/** Whether the table has a method of this name. */
+export const isMethod = (name: string): name is MethodName => Object.hasOwn(methods, name);
 
 /**
  * Checks and copies the parameters of a method now, for a call that runs later. The call refuses `method_unknown` and
@@ -73,9 +67,9 @@ export const prepareMethod = <Name extends string>(
   name: Name,
   params: unknown,
 ): ((node: Node) => Promise<MethodAnswer<ResultOf<Name>>>) => {
-  const known = methodNamed(name);
-  if (!known) return async () => refused('method_unknown', `no method ${name.slice(0, 64)}`);
-  const found: Method = methods[known];
+  if (!isMethod(name))
+    return async () => refused('method_unknown', `no method ${name.slice(0, 64)}`);
+  const found: Method = methods[name];
   const checked = found.params.safeParse(params ?? {});
   return async (node) => {
     if (!checked.success) {

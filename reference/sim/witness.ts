@@ -15,7 +15,7 @@ import type { HomeStatus } from '#contracts/acknowledged.ts';
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import { linksOf, type SignedRecord } from '#contracts/records.ts';
-import type { Node, NodeEvent } from '#contracts/node.ts';
+import type { NodeEvent } from '#contracts/node.ts';
 import type { Violation } from './checkers.ts';
 import type { NodePlace } from './cluster.ts';
 
@@ -112,8 +112,7 @@ export const createWitness = (now: () => number, liars: () => ReadonlySet<Did>):
       return stable;
     },
     started(place) {
-      // A node of an earlier version has no `home` method.
-      const { loss, objection } = (place.node as Partial<Node> | undefined)?.home?.() ?? {};
+      const { loss, objection } = place.node?.home() ?? {};
       const alarm =
         loss?.reason ?? (isExplained(place, objection?.status) ? undefined : objection?.reason);
       if (alarm !== undefined) report('calm', place, alarm);

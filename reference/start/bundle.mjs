@@ -5,7 +5,6 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { oldPaths } from './old-paths.mjs';
 
 /** The folder of the kit: a clone, or an installed package. */
 export const ROOT = path.resolve(fileURLToPath(new URL('../..', import.meta.url)));
@@ -142,6 +141,6 @@ export const scriptOptions = (outdir, toRoot) =>
     // V8 builds the tables of a regular expression with the flag `v` when it parses the literal. A call of `new RegExp`
     // delays that work until it runs.
     supported: { 'regexp-set-notation': false },
-    plugins: [ownPlaces, atFirstCall, requiredCompiler, oldPaths(ROOT)],
+    plugins: [ownPlaces, atFirstCall, requiredCompiler],
     banner: { js: bannerOf(toRoot) },
   });

@@ -2,7 +2,7 @@
  * Makes the folder in which a command was typed its working folder, so that paths are relative to it. `npm run` starts
  * every script in the project's root, and names the original folder in INIT_CWD. `npx` does not change the folder.
  */
-import { existsSync, realpathSync } from 'node:fs';
+import { realpathSync } from 'node:fs';
 import path from 'node:path';
 import { COURSE } from './built.mjs';
 import { SCRIPT } from './typed-in-clone.mjs';
@@ -28,20 +28,4 @@ export const enterWorkingFolder = () => {
   } catch {
     // The folder was removed or became inaccessible meanwhile, so the command stays in the root.
   }
-};
-
-/**
- * Resolves a relative path as released versions do: from the project's root, even if the command was typed elsewhere.
- * Returns undefined if nothing is there, or if the working folder gives the same path.
- *
- * @param {string} typed
- * @returns {string | undefined} an absolute path
- */
-export const fromRoot = (typed) => {
-  const folder = typedIn();
-  if (folder === undefined || path.isAbsolute(typed) || isHere(COURSE) || !isHere(folder)) {
-    return undefined;
-  }
-  const place = path.join(COURSE, typed);
-  return existsSync(place) ? place : undefined;
 };

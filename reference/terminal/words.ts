@@ -20,11 +20,6 @@ export interface Word {
   readonly value?: string;
   readonly summary: string;
   readonly byDefault?: string;
-  /**
-   * Whether earlier versions lack this option. Users and scripts may then use the word as the TEXT of another option,
-   * or as a name.
-   */
-  readonly isNewer?: boolean;
   /** Whether this word is read as a value if it follows an option that needs one: `seed envelope`. */
   readonly mayBeValue?: boolean;
 }
@@ -163,14 +158,11 @@ export const readWords = (
       continue;
     }
     const value = known.value === undefined ? '' : queue.shift();
-    const mayBeName = known.isNewer && rest.length === 0 && !word.includes('-');
-    const way = mayBeName ? `. If it is a name, type "${capital(word)}"` : '';
-    if (value === undefined) throw usage(`"${word}" needs a value (${known.value})${way}`);
+    if (value === undefined) throw usage(`"${word}" needs a value (${known.value})`);
     // An option is refused as a value. Otherwise `pay bob 10 memo data DIR` would have the memo "data", and take the
     // directory for a currency.
-    const isText = known.value === 'TEXT' && optionSpec[value]?.isNewer === true;
-    if (Object.hasOwn(optionSpec, value) && !isText && !optionSpec[value]!.mayBeValue) {
-      throw usage(`"${word}" needs a value (${known.value}), but "${value}" is an option${way}`);
+    if (Object.hasOwn(optionSpec, value) && !optionSpec[value]!.mayBeValue) {
+      throw usage(`"${word}" needs a value (${known.value}), but "${value}" is an option`);
     }
     const plain = withoutValueMark(value);
     const meant = mayBePath(known.value ?? '') ? typedPath(plain) : plain;

@@ -61,11 +61,8 @@ test('a class is graded', async () => {
   expect(out).toContain(' 0 of 100  ben');
 });
 
-test.each([
-  ['no adapter', ROW],
-  ['an empty adapter', ROW.replace('checkpoint:', 'adapter: async () => () => ({}), $&')],
-])('with %s, no command offers a node or claims that one ran it', async (_, row) => {
-  addRow(row.replace('phase: 4', 'phase: 1'));
+test('with no adapter, no command offers a node or claims that one ran it', async () => {
+  addRow(ROW.replace('phase: 4', 'phase: 1'));
   copySolution(join(kit, 'labs/mine'));
   write(
     kit,

@@ -1,6 +1,6 @@
 /**
  * A course folder of a release, after an upgrade to today's packed kit. The learner keeps files and points. The copied
- * programs of the chapters, and programs that use the library, go on working.
+ * programs of the chapters go on working, and so do the last release's programs that use the library.
  */
 import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -36,6 +36,8 @@ describe.each(releasesWith('course.tgz'))('an upgraded course folder of %s', (ve
   /** Its package.json has no vitest, and its release had no elective. */
   const isOldest = version === releasesWith('course.tgz')[0];
   let course: string;
+  /** The first command after the upgrade. */
+  let first: Ran;
   let before: ReturnType<typeof textsIn>;
   const reported = (): Grade => JSON.parse(before[join('reports', 'grade.json')]!) as Grade;
   const filesIn = (folder: string): readonly string[] =>
@@ -53,11 +55,12 @@ describe.each(releasesWith('course.tgz'))('an upgraded course folder of %s', (ve
     before = textsIn(course);
     copyFileSync(tarball.file, join(course, 'new-kit.tgz'));
     await npmDone(course, 'install', './new-kit.tgz');
+    first = await type('lab', 'json');
     if (isRelease) unpack(join(RELEASED, version, 'library-programs.tgz'), course);
   });
 
-  it('has the same progress, and every file of the learner', async () => {
-    const { code, out } = await type('lab', 'json');
+  it('has the same progress', () => {
+    const { code, out } = first;
     type Labs = readonly { points: number; byEarlierChecks?: boolean }[];
     const { student, labs, electives } = JSON.parse(out) as {
       readonly student: string;
@@ -73,13 +76,23 @@ describe.each(releasesWith('course.tgz'))('an upgraded course folder of %s', (ve
     }));
     const shown = [...labs, ...electives].filter(({ points }) => points > 0);
     expect(shown.map((lab) => ({ byEarlierChecks: false, ...lab }))).toMatchObject(begun);
+  });
 
+  it('has every file of the learner, in which only old imports are rewritten, once', async () => {
     const isOfLearner = (name: string): boolean =>
       !/^(?:package(?:-lock)?\.json$|\.state)/.test(name);
     const changed = Object.keys(before)
       .filter(isOfLearner)
       .filter((name) => readFileSync(join(course, name), 'latin1') !== before[name]);
-    expect(changed).toEqual([]);
+    const withoutPaths = (text: string): string => text.replaceAll(/ from '#[^']+'/g, '');
+    for (const name of changed) {
+      const text = readFileSync(join(course, name), 'latin1');
+      expect(withoutPaths(text)).toBe(withoutPaths(before[name]!));
+    }
+    const named = /updated in modules\/run: (.+)/.exec(first.err)?.[1]!.split(', ') ?? [];
+    expect(changed.sort()).toEqual(named.map((name) => join('modules/run', name)));
+    expect(named.length > 0).toBe(isOldest);
+    expect((await type('lab', 'json')).err).not.toContain('updated');
   });
 
   it('gets the same points, also for answers that fit only the questions of this student', async () => {

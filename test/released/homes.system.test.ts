@@ -42,9 +42,9 @@ describe.each(VERSIONS)('homes of %s', (version) => {
   const balances = balancesOf(version);
   /** Each of these directories has the same thousands of entries. */
   const isLarge = releasesWith('homes.tar.br').includes(version);
-  const itForMembers = itSampled(MEMBERS, (member) => member === 'alice' || !isLarge);
+  const isInSample = (member: string): boolean => member === 'alice' || !isLarge;
 
-  itForMembers('%s has all that the release found there, and goes on', async (member) => {
+  itSampled(MEMBERS, isInSample)('%s opens whole, and goes on', async (member) => {
     const home = await ownedHome(version, member);
     const ask = async <Result>(words: string): Promise<Result> =>
       resultOf(await inProcess(...words.split(' '), 'json', 'data', home));

@@ -7,7 +7,6 @@ import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { build } from 'esbuild';
 import { ROOT, scriptOptions } from '#start/bundle.mjs';
-import { oldPaths } from '#start/old-paths.mjs';
 
 /** The entry points of the grader, on both sides of the process boundary, and of the checks of all labs. */
 const GRADERS = [
@@ -24,7 +23,6 @@ export const hashOfChecks = async (): Promise<string> => {
     entryPoints: GRADERS,
     // Only the list of inputs is used.
     sourcemap: false,
-    plugins: [oldPaths(ROOT)],
   });
   const hash = createHash('sha256');
   for (const file of Object.keys(metafile.inputs).sort()) {

@@ -47,9 +47,8 @@ const layersOf = (labs: readonly { readonly lab: Lab }[]): string =>
   listed(labs.map(({ lab }) => lab.layer));
 
 /** The labs that can take part. Throws Fault `usage` if another one is named. */
-const layerLabs = async ({ only }: LabRequest): Promise<readonly Lab[]> => {
-  const areLayers = await Promise.all(LABS.map(isLayer));
-  const labs = LABS.filter((_, index) => areLayers[index]);
+const layerLabs = ({ only }: LabRequest): readonly Lab[] => {
+  const labs = LABS.filter(isLayer);
   const other = only?.find((lab) => !labs.includes(lab));
   if (other)
     throw new Fault('usage', `with: lab ${other.number} is no layer of a node: leave it out`);
@@ -166,7 +165,7 @@ export const capstone = async (
 ): Promise<number> => {
   const { say, note, paint, state } = context;
   const { json, of } = request;
-  const labs = await layerLabs(request);
+  const labs = layerLabs(request);
   const chosen = chosenBy(labs, request, context);
   const seed = request.seed ?? randomBytes(3).toString('hex');
   const ofWords = of === undefined ? '' : ` of ${/\s/.test(of) ? `"${of}"` : of}`;

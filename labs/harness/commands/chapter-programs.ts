@@ -1,8 +1,12 @@
-/** Copies the example programs of the chapters into the learner's `modules/run/`. A clone already has them there. */
+/**
+ * Copies the example programs of the chapters into the learner's `modules/run/`, and keeps the copies running after an
+ * upgrade. A clone already has the programs there.
+ */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { copyFiles } from '../context/folder.ts';
 import { shown, type Places } from '../context/places.ts';
+import { updateImports } from './moved-imports.ts';
 
 const PROGRAMS = 'modules/run';
 
@@ -18,7 +22,7 @@ const findsKit = (folder: string): boolean => {
 const namesIn = (folder: string): readonly string[] =>
   existsSync(folder) ? readdirSync(folder) : [];
 
-/** Adds the programs that are missing, and changes none. `note` is told what is new. */
+/** Adds the programs that are missing. In the others, it changes only imports of moved files. `note` is told both. */
 export const addPrograms = (places: Places, note: (line: string) => void): void => {
   const { root, course, state } = places;
   if (!findsKit(course)) {
@@ -30,6 +34,7 @@ export const addPrograms = (places: Places, note: (line: string) => void): void 
     return;
   }
   const [from, to] = [join(root, PROGRAMS), join(course, PROGRAMS)];
+  updateImports(places, to, note);
   const there = namesIn(to);
   const missing = namesIn(from).filter((name) => !there.includes(name));
   if (missing.length === 0) return;

@@ -16,7 +16,7 @@ import { hanging, nextLine } from '../context/layout.ts';
 import { subjectOf, type FolderSubject, type Subject } from '../context/places.ts';
 import { changeNote, classNotes } from '../context/questions.ts';
 import { editorVariables } from '../grading/node/editor-debugger.ts';
-import { hasGraft, isLayer, isOfNode, makesLayers } from '../graft/layer-labs.ts';
+import { hasGraft, isOfNode } from '../graft/layer-labs.ts';
 import type { LabAction } from './grammar.ts';
 import type { LabRequest } from './request.ts';
 import type { Grading } from './verdict/grader.ts';
@@ -164,7 +164,7 @@ const graft = async (
   request: LabRequest,
   context: CommandContext,
 ): Promise<number> => {
-  if (!hasGraft(lab) || !(lab.hasCluster || (await isLayer(lab)))) {
+  if (!hasGraft(lab)) {
     throw new Fault(
       'usage',
       `lab ${lab.number} has no graft, because it is no layer of a node. To grade it: npm run lab ${lab.number}${subject.words}`,
@@ -205,7 +205,7 @@ const gate = async (
     const grader = await openGrader({ ...grading, subject: { ...subject, folder } });
     try {
       const result = await (isUnbegun ? grader.grade() : gradeOnce(grader, grading, context));
-      graded.push({ lab, subject, result, isUnbegun, isNoLayer: !(await makesLayers(lab)) });
+      graded.push({ lab, subject, result, isUnbegun, isNoLayer: lab.adapter === undefined });
     } finally {
       await grader.close();
     }

@@ -7,7 +7,6 @@ import { basename, isAbsolute, join, posix, relative, resolve } from 'node:path'
 import { Fault } from '#contracts/faults.ts';
 import { quoted } from '#reference/terminal/text.ts';
 import { COURSE, MINE, ROOT } from '#start/built.mjs';
-import { movedTo } from '#start/old-paths.mjs';
 import type { Lab } from '../../catalog.ts';
 import type { Sandbox } from './sandbox.ts';
 
@@ -62,18 +61,6 @@ const wayTo = ({ course, here }: Standpoint, path: string): string => {
 export const shown = (from: Standpoint, path: string): string =>
   wayTo(from, path) || `../${basename(path)}`;
 
-/**
- * The reference's file for each file of a lab, from the root. A teacher's lab in the catalogue may name the old path of
- * a moved file.
- */
-export const referenceFilesOf = ({ reference }: Lab): Lab['reference'] =>
-  Object.fromEntries(
-    Object.entries(reference).map(([file, place]) => {
-      const moved = movedTo(ROOT, join(ROOT, place));
-      return [file, moved === undefined ? place : relative(ROOT, moved).replaceAll('\\', '/')];
-    }),
-  );
-
 /** The code that is graded, and its names. */
 export interface Subject {
   /** `mine`, `solution`, `reference`, or the path as it was typed. */
@@ -116,7 +103,7 @@ export const mineOf = (places: Places, lab: Lab): FolderSubject =>
 export const subjectOf = (places: Places, lab: Lab, of: string | undefined): Subject => {
   if (of === undefined) return mineOf(places, lab);
   if (of === 'reference') {
-    const pathOf = (file: string): string => referenceFilesOf(lab)[file] ?? file;
+    const pathOf = (file: string): string => lab.reference[file] ?? file;
     return { name: of, folder: undefined, words: ' of reference', pathOf };
   }
   const folder = of === 'solution' ? places.solution(lab) : resolve(places.here, of);

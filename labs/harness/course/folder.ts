@@ -66,7 +66,7 @@ const upgradeOf = (address: string): string =>
   isFile(address)
     ? `copy the new file of the kit into this folder, and type \`npm install ./FILE\`. You can delete the
   old file then.`
-    : `\`npm update ${KIT}\`.`;
+    : `\`npm ${address.startsWith('^') ? `install ${KIT}@latest` : `update ${KIT}`}\`.`;
 
 const readme = (address: string): string => `# My course
 
@@ -89,7 +89,8 @@ You rebuild a replicated ledger in 13 labs. Your code then runs in a real node.
 - The programs of the chapters are in \`modules/run/\`. \`npm run lab\` adds those that are missing. If you delete one that
   you have changed, you get the original again.
 - In VS Code, F5 [debugs the lab of the open file](node_modules/${KIT}/modules/manual/grading.md#editor-and-debugger).
-- Everything outside of \`node_modules/\` is yours. An upgrade changes none of these files.
+- Everything outside of \`node_modules/\` is yours. An upgrade changes nothing there but imports of moved files in
+  \`modules/run/\`.
 - To upgrade the kit: ${upgradeOf(address)}
 - npm may warn about an install script of the kit. The kit does not need it.
 - pnpm, Yarn and Bun can install this folder too. \`pnpm-workspace.yaml\` and \`.yarnrc.yml\` are settings for pnpm and Yarn.

@@ -210,7 +210,7 @@ const optionsOf = ({ files }: GraderHost, subject: Subject, reading: SourcesRead
 
 export const createBundler = async (host: GraderHost, subject: Subject): Promise<Bundler> => {
   const reading: SourcesRead = { texts: new Map(), complaints: [] };
-  const context = await host.bundler.context(optionsOf(host, subject, reading), subject.trusted);
+  const context = await host.bundler.context(optionsOf(host, subject, reading));
 
   /** Returns a message for each edit that did not apply, including edits of files that nothing imports. */
   const complaints = () => {

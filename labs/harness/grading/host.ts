@@ -5,7 +5,6 @@
  * files in memory. The other files of this folder get a host as an argument, and do no I/O themselves.
  */
 import type * as esbuild from 'esbuild';
-import type { Lab } from '#labs/catalog.ts';
 import type { MemoryMeter } from '../checks/memory.ts';
 import type { Sandbox } from '../context/sandbox.ts';
 import type { BuiltIn } from './child/built-ins.ts';
@@ -48,8 +47,6 @@ export interface HostFiles {
   readAscii(file: string): string;
   /** Returns the `file:` URL by which stack traces name a script. */
   urlOf(file: string): string;
-  /** Returns the reference's file for each file of a lab, as a path from the root. */
-  referenceOf(lab: Lab): Lab['reference'];
 }
 
 /** Maps a position in a bundle to its source. Lines and columns count from 1, as in a stack trace. */
@@ -60,10 +57,8 @@ export type SourceLookup = (
 
 /** The host's esbuild, which must find the kit's own files by itself. */
 export interface HostBundler {
-  /** @param isTrusted Whether the code is the reference, which may import any file of the kit. */
   context(
     options: esbuild.BuildOptions & { readonly plugins: esbuild.Plugin[] },
-    isTrusted: boolean,
   ): Promise<esbuild.BuildContext>;
   transform(text: string, options: esbuild.TransformOptions): Promise<esbuild.TransformResult>;
   readSourceMap(json: string): SourceLookup;

@@ -129,9 +129,9 @@ export const referenceSubject = (
   labName: lab.name,
   base: files.root,
   parts: Object.fromEntries(
-    Object.entries(files.referenceOf(lab)).map(([file, place]) => [nameOf(file), place]),
+    Object.entries(lab.reference).map(([file, place]) => [nameOf(file), place]),
   ),
-  folders: [...new Set(Object.values(files.referenceOf(lab)).map((place) => path.dirname(place)))],
+  folders: [...new Set(Object.values(lab.reference).map((place) => path.dirname(place)))],
   given: {},
   trusted: true,
   isEarlier: false,

@@ -47,14 +47,6 @@ export const graftPlace = (lab: Lab): string =>
     ...(lab.hasCluster ? ['three real servers'] : []),
   ].join(', then in ');
 
-/** Whether a lab's adapter makes any layer. An earlier release required an adapter, so a lab may have an empty one. */
-export const makesLayers = async (lab: Lab): Promise<boolean> => {
-  const adapter = await lab.adapter?.();
-  if (!adapter) return false;
-  const { reference } = await lab.checkpoint();
-  return Object.keys(adapter(reference, {})).length > 0;
-};
-
 /** Whether a node or a swarm can run the code of a lab. */
-export const isLayer = async (lab: Lab): Promise<boolean> =>
-  lab.swarmStory !== undefined || makesLayers(lab);
+export const isLayer = (lab: Lab): boolean =>
+  lab.swarmStory !== undefined || lab.adapter !== undefined;

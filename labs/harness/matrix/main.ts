@@ -7,7 +7,6 @@
  *   npm run matrix seeds 100       100 seeds, for a run overnight
  *   npm run matrix without 07.4    leaves a check out, and must then fail: a negative control
  */
-import { registerHooks } from 'node:module';
 import { availableParallelism } from 'node:os';
 import { Fault } from '#contracts/faults.ts';
 import { answerFlags } from '#reference/commands/dashes.ts';
@@ -32,7 +31,6 @@ import {
   type MatrixRow,
 } from './matrix.ts';
 import { gradePairs, type GradedPair } from './mutant-pairs.ts';
-import * as oldPaths from './old-paths-hook.mjs';
 import { playPairs, type Pair } from './pairs.ts';
 import { stop } from '../grading/grade.ts';
 
@@ -202,7 +200,6 @@ const main = async (typed: readonly string[]): Promise<number> => {
   return isClean(matrix) && isFitting && wrongPairs.length === 0 ? EXIT.ok : EXIT.failed;
 };
 
-registerHooks(oldPaths);
 try {
   process.exitCode = await main(process.argv.slice(2));
 } catch (error) {

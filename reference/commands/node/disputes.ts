@@ -10,7 +10,7 @@ import { short, signedAt, toldTo, withTimes } from '#reference/operations/shared
 import { unitText } from '#reference/operations/shared/units.ts';
 import { table } from '#reference/terminal/text.ts';
 import { asWritten } from '#reference/terminal/commands-here.ts';
-import { currencyWord, question, show, showJson, subcommand, type Older } from './subcommand.ts';
+import { currencyWord, question, show, showJson, subcommand } from './subcommand.ts';
 
 export const dispute = question({
   summary: 'objects to an entry that names your account',
@@ -32,23 +32,16 @@ export const dispute = question({
   print: ({ id, entry }) => [`dispute ${short(id)} about entry ${short(entry)} is stored here`],
 });
 
-type Filed = Older<
-  ResultOf<'ledger.disputes'>[number],
-  'owed' | 'gave' | 'givenBack' | 'currency' | 'isObjection' | 'isOwn'
->;
+type Filed = ResultOf<'ledger.disputes'>[number];
 
-const isNothing = (amount = '0'): boolean => Number(amount) === 0;
+const isNothing = (amount: string): boolean => Number(amount) === 0;
 
-const owedText = ({ due, owed = due }: Filed): string => (isNothing(owed) ? 'nothing' : owed);
+const owedText = ({ owed }: Filed): string => (isNothing(owed) ? 'nothing' : owed);
 
-/**
- * The state of a dispute as it is printed. It avoids "settled", which elsewhere means covered by a certificate. A node
- * of an earlier version reports `open` even if the amount was given back.
- */
+/** The state of a dispute as it is printed. It avoids "settled", which elsewhere means covered by a certificate. */
 const stateText = ({ state, gave, givenBack }: Filed): string => {
-  const isGivenBack = !isNothing(gave) && Number(givenBack) >= Number(gave);
-  if (isGivenBack && (state === 'open' || state === 'settled')) return 'given back';
-  return state === 'settled' ? 'refunded' : state;
+  if (state !== 'settled') return state;
+  return !isNothing(gave) && Number(givenBack) >= Number(gave) ? 'given back' : 'refunded';
 };
 
 /**
@@ -56,7 +49,7 @@ const stateText = ({ state, gave, givenBack }: Filed): string => {
  * give it back.
  */
 const wayToGiveBack = (filed: Filed): readonly string[] => {
-  const { entry, filer, gave, shown, currency = '', isOwn } = filed;
+  const { entry, filer, gave, shown, currency, isOwn } = filed;
   const who = isOwn ? 'type' : `${filer} types`;
   return stateText(filed) === 'open' && !isNothing(gave)
     ? [
@@ -66,7 +59,7 @@ const wayToGiveBack = (filed: Filed): readonly string[] => {
 };
 
 const print = (all: readonly Filed[], currency: string | undefined): readonly string[] => {
-  const filed = all.filter(({ isObjection = true }) => isObjection);
+  const filed = all.filter(({ isObjection }) => isObjection);
   return filed.length > 0
     ? [
         ...withTimes(
@@ -90,7 +83,7 @@ const print = (all: readonly Filed[], currency: string | undefined): readonly st
               short(each.entry),
               owedText(each),
               each.returned,
-              each.shown ?? each.currency ?? '',
+              each.shown ?? each.currency,
               asWritten(each.reason),
             ]),
           ),
@@ -113,11 +106,9 @@ export const disputes = subcommand({
       if (!first.ok || currency !== undefined) {
         return show(first, args, (filed) => print(filed, currency));
       }
-      const everywhere = await node.ask('ledger.disputes', { everywhere: true });
-      // A running node of an earlier version has one currency.
-      const all = !everywhere.ok && everywhere.status === 'params_invalid' ? first : everywhere;
+      const all = await node.ask('ledger.disputes', { everywhere: true });
       if (!all.ok || !values.has('json')) return show(all, args, (filed) => print(filed, currency));
-      // Programs of earlier versions expect only the first currency in the result.
+      // In JSON, the result has only the first currency.
       const shown = new Set(first.value.map(({ id }) => id));
       return showJson(first, { others: all.value.filter(({ id }) => !shown.has(id)) });
     } finally {
@@ -133,13 +124,13 @@ export const refund = question({
   restMax: 1,
   words: {
     memo: { value: 'TEXT', summary: 'a text for the refund' },
-    anyway: { summary: 'pays back even if the stewards have ruled on the entry', isNewer: true },
+    anyway: { summary: 'pays back even if the stewards have ruled on the entry' },
   },
   method: 'ledger.refund',
   params: ({ values, rest: [entry = ''] }) => ({
     entry,
     memo: values.get('memo'),
-    anyway: values.has('anyway') || undefined,
+    anyway: values.has('anyway'),
   }),
   print: ({ amount, to, refunds, id, dated, peers, isRunning, keyWarning, ...unit }) => [
     `you gave ${to} ${amount} ${unitText(unit)} back for entry ${short(refunds)}; entry ${short(id)} is stored here`,
@@ -161,13 +152,7 @@ export const freeze = question({
       'freeze: your key could pay nobody any more, and only stewards can change that. If you want it: npm run node freeze account',
     );
   },
-  print: ({
-    frozen,
-    peers,
-    isRunning,
-    notIn = [],
-    isReplaced,
-  }: Older<ResultOf<'ledger.freeze'>, 'notIn' | 'isRunning' | 'isReplaced'>) => [
+  print: ({ frozen, peers, isRunning, notIn, isReplaced }) => [
     `the account is stopped; ${toldTo(peers, isRunning)}`,
     ...notIn.map(
       (currency) =>

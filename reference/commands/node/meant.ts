@@ -3,7 +3,6 @@
  * `quarantine list`.
  */
 import { Fault } from '#contracts/faults.ts';
-import { currentName, OLD_SUBCOMMANDS } from '#reference/operations/shared/old-names.ts';
 import { nearest } from '#reference/terminal/words.ts';
 import type { Subcommand } from './subcommand.ts';
 
@@ -49,8 +48,8 @@ export const unknownName = (
   plumbing: readonly string[],
 ): Fault => {
   const meant = commandsWith(subcommands, [name, ...words]);
-  const near = nearest(name, [...Object.keys(subcommands), ...plumbing, ...OLD_SUBCOMMANDS]);
-  const typo = near === undefined ? undefined : `did you mean "${currentName(near)}"?`;
+  const near = nearest(name, [...Object.keys(subcommands), ...plumbing]);
+  const typo = near === undefined ? undefined : `did you mean "${near}"?`;
   const hint = meant.length > 0 ? question(meant) : (typo ?? '"npm run node" lists the commands');
   return new Fault('usage', `unknown command "${name}"; ${hint}`);
 };

@@ -14,8 +14,7 @@
  * This folder is loaded at every start, so it loads the methods, and any layer, only when it needs them.
  */
 import { Fault } from '#contracts/faults.ts';
-import { dataWords } from '#reference/daemon/home/home.ts';
-import { currentName } from '#reference/operations/shared/old-names.ts';
+import { dataWords, homeAt } from '#reference/daemon/home/home.ts';
 import { advisingWith, commandsHere } from '#reference/terminal/commands-here.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { mayBePath, typedPath } from '#reference/terminal/path.ts';
@@ -34,7 +33,6 @@ import { helpOf, helpOfVerb, overview, type Groups } from './help.ts';
 import { claim, init, passphrase } from './home.ts';
 import { invite, join } from './joining/commands.ts';
 import { refuseMisplaced, unknownName } from './meant.ts';
-import { homeNamed } from './named-home.ts';
 import { dial, fault, peers, status } from './network/commands.ts';
 import { notingLoss } from './noted-loss.ts';
 import { balances } from './payments/balances-command.ts';
@@ -77,33 +75,31 @@ export const subcommands: { readonly [name: string]: Subcommand } = Object.fromE
 /** Turns flags into the words of the named subcommand, which then comes first. `pay bob --help` is `help pay`. */
 export const nodeFlags = async (typed: readonly string[]): Promise<Flags> => {
   const outer = readFlags(typed, common);
-  const asked = typed[outer.operandAt];
-  if (asked === undefined) return outer.asksFor ? { ...outer, words: [] } : outer;
-  const name = currentName(asked);
+  const name = typed[outer.operandAt];
+  if (name === undefined) return outer.asksFor ? { ...outer, words: [] } : outer;
   const found = Object.hasOwn(subcommands, name) ? subcommands[name] : undefined;
   const flags = readFlags(typed.toSpliced(outer.operandAt, 1), {
     ...(isPlumbing(name) ? plumbing.optionSpec : common),
     ...found?.words,
     ...(await found?.moreWords?.()),
   });
-  const isHelp = flags.asksFor === 'help' && asked !== 'help';
+  const isHelp = flags.asksFor === 'help' && name !== 'help';
   // A mistyped subcommand is the mistake to report, and not its flags.
   const isMistyped = !found && !isPlumbing(name) && outer.operandAt === 0;
   return {
     ...flags,
-    words: isHelp ? ['help', asked] : [asked, ...flags.words],
+    words: isHelp ? ['help', name] : [name, ...flags.words],
     refusal: isMistyped ? undefined : flags.refusal,
   };
 };
 
 /** Runs the command; gives its exit code. */
 export const node = async (typed: readonly string[]): Promise<number> => {
-  const [asked, words] = meant(typed);
-  if (asked === 'help') {
+  const [name, words] = meant(typed);
+  if (name === 'help') {
     console.log(commandsHere(overview(groups)));
     return EXIT.ok;
   }
-  const name = currentName(asked);
   const isHelp = words[0] === 'help';
   const found = Object.hasOwn(subcommands, name) ? subcommands[name] : undefined;
   // `verify` is both a plumbing (low-level) command, which checks a signature on standard input, and a subcommand,
@@ -117,7 +113,7 @@ export const node = async (typed: readonly string[]): Promise<number> => {
     const code = await run(name, words);
     if (code !== undefined) return code;
   }
-  if (!found) throw unknownName(asked, words, subcommands, Object.keys(plumbing.commands));
+  if (!found) throw unknownName(name, words, subcommands, Object.keys(plumbing.commands));
   const optionSpec = { ...found.words, ...(await found.moreWords?.()) };
   const help = isHelp ? helpOf(name, found, optionSpec) : helpOfVerb(name, found, words);
   if (help !== undefined) {
@@ -152,7 +148,7 @@ const perform = (
   if (args.rest.length < restMin) {
     throw new Fault('usage', `expected: npm run node ${name} ${usage}`);
   }
-  const home = notingLoss(homeNamed(name, args.values.get('data')));
+  const home = notingLoss(homeAt(args.values.get('data')));
   // NAME=VALUE is an argument of a contract, and no path.
   const rest = mayBePath(usage)
     ? args.rest.map((word) => (word.includes('=') ? word : typedPath(word)))

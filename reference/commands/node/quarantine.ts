@@ -10,15 +10,7 @@ import type { ResultOf } from '#reference/operations/methods.ts';
 import { short } from '#reference/operations/shared/phrases.ts';
 import { counted, pairs, table, time, timeInText } from '#reference/terminal/text.ts';
 import type { ParsedArgs } from '#reference/terminal/words.ts';
-import {
-  choice,
-  currencyWord,
-  question,
-  show,
-  showJson,
-  subcommand,
-  type Older,
-} from './subcommand.ts';
+import { choice, currencyWord, question, show, showJson, subcommand } from './subcommand.ts';
 
 type Item = ResultOf<'ledger.quarantine.list'>['items'][number];
 
@@ -63,7 +55,7 @@ const printReport = (report: ResultOf<'ledger.merge.report'>): readonly string[]
   ];
 };
 
-type Proof = Older<ResultOf<'ledger.conflicts'>[number], 'key' | 'effect' | 'choices'>;
+type Proof = ResultOf<'ledger.conflicts'>[number];
 
 const stateText = ({ decided, key }: Proof): string => {
   if (decided !== null) return `the stewards decided for ${short(decided)}`;
@@ -83,7 +75,7 @@ const adviceFor = ({ decided, key }: Proof): readonly string[] => {
 };
 
 /** What counts now, and what would count after each decision that the stewards are advised to consider. */
-const effectLines = ({ effect, choices = [], decided, key }: Proof): readonly string[] => [
+const effectLines = ({ effect, choices, decided, key }: Proof): readonly string[] => [
   ...(effect ? [`  ${decided === null ? 'for now, ' : ''}${effect}`] : []),
   ...(key?.isReplaced || key?.state === 'frozen' ? [] : choices).flatMap((choice) => [
     `  if ${short(choice.id)} is chosen, ${choice.effect}`,
@@ -119,10 +111,10 @@ const showConflicts = async (home: Home, args: ParsedArgs): Promise<number> => {
     const currency = args.values.get('currency');
     const first = await node.ask('ledger.conflicts', { currency });
     if (!first.ok || currency !== undefined) return show(first, args, printConflicts);
-    // A running node of an earlier version lists no currencies.
     const currencies = await node.ask('currency.list');
+    if (!currencies.ok) return show(currencies, args);
     const others = [];
-    for (const { name, isFollowed } of currencies.ok ? currencies.value.slice(1) : []) {
+    for (const { name, isFollowed } of currencies.value.slice(1)) {
       if (!isFollowed) continue;
       const answer = await node.ask('ledger.conflicts', { currency: name });
       if (!answer.ok) return show(answer, args);

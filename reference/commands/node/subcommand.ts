@@ -9,7 +9,6 @@ import { ask } from '#reference/daemon/ask.ts';
 import type { Home } from '#reference/daemon/home/home.ts';
 import type { MethodName, ParamsOf, ResultOf } from '#reference/operations/methods.ts';
 import type { MethodAnswer } from '#reference/operations/shared/method.ts';
-import { newer } from '#reference/operations/shared/newer.ts';
 import { advised } from '#reference/terminal/commands-here.ts';
 import { EXIT, exitOf } from '#reference/terminal/exit.ts';
 import { printError, printLine } from '#reference/terminal/print.ts';
@@ -69,10 +68,6 @@ export const subcommand = (
 /** Formats an answer as lines for people. */
 export type Printer<Value> = (value: Value) => readonly string[];
 
-/** An answer of a node that was started before an update: it may lack this field. */
-export type Older<Value, Field extends keyof Value> = Omit<Value, Field> &
-  Partial<Pick<Value, Field>>;
-
 /** The exit code of an answer. It is 0 if and only if the JSON has `"ok":true`. */
 const exitFor = (answer: MethodAnswer<unknown>): number =>
   answer.ok ? EXIT.ok : exitOf(answer.status);
@@ -121,7 +116,7 @@ export const question = <Name extends MethodName>({
   subcommand({
     ...described,
     run: async (home, args) =>
-      show(newer(await ask(home, method, params?.(args), onlyRunning)), args, print),
+      show(await ask(home, method, params?.(args), onlyRunning), args, print),
   });
 
 interface Choice {

@@ -51,12 +51,6 @@ export const printTopics = (held: ResultOf<'gossip.topics'>): readonly string[] 
       columns,
       rows.map((row) => columns.map((column) => row[column])),
     ),
-    ...held.flatMap(({ topic, outdated = [] }) =>
-      outdated.map(
-        (name) =>
-          `${name} cannot read ${topic}: the program there is too old, and has to be updated`,
-      ),
-    ),
   ];
 };
 
@@ -134,8 +128,7 @@ export const open = question({
       allowed,
       minTrust: oneOf(args, 'trusted', TRUST_CLASSES),
       by: values.get('by'),
-      // The field is sent only if it was typed, because a node that was started before an update may not know it.
-      public: values.has('public') || undefined,
+      public: values.has('public'),
       scope: values.has('local') ? 'local' : 'network',
       records: wholeNumber(args, 'records', RETENTION_DEFAULT.recordsMax, [
         1,

@@ -38,16 +38,9 @@ interface Source {
   close?(): Promise<void>;
 }
 
-const OLDER_NODE =
-  'the running node is older than this command: stop it, make the backup, and start it again';
-
 const sourceOfRunning = async (control: Control): Promise<Source> => {
   const status = await callNode(control, 'network.status');
-  const lines = await readStore(control).catch((error: unknown) => {
-    // The node has just answered, so it does run, but lacks the route for backups.
-    const isOlder = error instanceof Fault && error.code === 'node_not_running';
-    throw isOlder ? new Fault('node_unreachable', OLDER_NODE) : error;
-  });
+  const lines = await readStore(control);
   return status.ok
     ? { network: status.value.network.id, owner: status.value.did, lines }
     : { lines };

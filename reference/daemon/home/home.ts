@@ -43,7 +43,7 @@ export interface Home {
 }
 
 /** The directory asked for, or that of MURMURATION_DATA, or `.murmuration`: as it was typed. */
-export const directoryNamed = (asked: string | undefined): string =>
+const directoryNamed = (asked: string | undefined): string =>
   typedPath(asked ?? (process.env['MURMURATION_DATA'] || '.murmuration'));
 
 /** The home in that directory. A relative path starts at the working directory. */

@@ -9,7 +9,6 @@ import { readKeyFile } from '#reference/host/key-file.ts';
 import { unmarked } from '#reference/host/plain-text.ts';
 import { typedPath } from '#reference/terminal/path.ts';
 import { readNamed } from '#reference/terminal/read-input.ts';
-import { fromRoot } from '#start/working-folder.mjs';
 import type { Home } from './home.ts';
 import { askSecret, canAsk } from './prompt.ts';
 
@@ -25,7 +24,7 @@ const PASSPHRASE_BYTES_MAX = 65_536;
 const passphrasesIn = async (given?: string, path?: string): Promise<readonly string[]> => {
   if (given !== undefined) return [given];
   if (path === undefined) return [];
-  const file = existsSync(path) ? path : (fromRoot(path) ?? typedPath(path));
+  const file = existsSync(path) ? path : typedPath(path);
   const bytes = await readNamed(file, PASSPHRASE_BYTES_MAX).catch((error: unknown) => {
     throw new Fault('key_unreadable', `the passphrase file ${path}: ${messageOf(error)}`);
   });

@@ -11,7 +11,6 @@ import { readRegular } from '#reference/host/regular-file.ts';
 import type { ParamsOf, ResultOf } from '#reference/operations/methods.ts';
 import type { Loss } from '#reference/operations/shared/loss.ts';
 import type { MethodAnswer } from '#reference/operations/shared/method.ts';
-import { olderName } from '#reference/operations/shared/old-names.ts';
 import type { Scene, Wish } from '#reference/picture/live/scene.ts';
 import { whyUnreadable } from '#reference/host/file-reason.ts';
 import { requestDirectly, type DirectRequest } from './direct-request.ts';
@@ -143,12 +142,8 @@ export const callNode = async <Name extends string>(
   method: Name,
   params?: ParamsOf<Name>,
 ): Promise<MethodAnswer<ResultOf<Name>>> => {
-  const answer = await request(control, method, params);
-  // A node that was started before an update knows a method by its older name, and has done nothing yet.
-  const older = !answer.ok && answer.status === 'method_unknown' ? olderName(method) : undefined;
-  const last = older === undefined ? answer : await request(control, older, params);
   // The shape of the JSON is not validated, because it comes from our own node, which knows the token.
-  return last as MethodAnswer<ResultOf<Name>>;
+  return (await request(control, method, params)) as MethodAnswer<ResultOf<Name>>;
 };
 
 const request = async (

@@ -25,7 +25,7 @@ import { storeLines } from '#reference/host/store-lines.ts';
 import { create as createMailbox } from '#reference/layers/mailbox/mailbox.ts';
 import { createExposition, EXPOSITION_TYPE } from '#reference/host/telemetry/exposition.ts';
 import { bindFault } from '#reference/host/transport/parts.ts';
-import { methodNamed, methods, runMethod } from '#reference/operations/methods.ts';
+import { isMethod, methods, runMethod } from '#reference/operations/methods.ts';
 import { createChanges, type Changes } from './changes.ts';
 import { statementOf, statementShape } from './download.ts';
 import {
@@ -86,7 +86,7 @@ export const startControl = async (
   let isStoreRead = false;
 
   const run: RunMethod = async (method, params) => {
-    const name = methodNamed(method);
+    const name = isMethod(method) ? method : undefined;
     const span = telemetry.span('rpc.request', { 'rpc.method': name ?? 'unknown' });
     try {
       const ask = () => runMethod(node, method, params);

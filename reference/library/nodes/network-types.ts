@@ -56,7 +56,7 @@ export interface TopicStatus extends OpenTopic {
   forked: Did[];
   /** One hash of all records of the topic. Two nodes with the same fingerprint store the same records. */
   fingerprint: string;
-  /** Linked readers whose version is too old for private topics. */
+  /** A private topic has this list. It is empty, because every supported version can read private topics. */
   outdated?: string[];
 }
 

@@ -56,9 +56,9 @@ export const unmovedLines = (all: readonly UnmovedView[] = []): readonly string[
     ];
   });
 
-/** The lines for all obstacles. The lists may be missing, because a node of an earlier version reports none. */
+/** The lines for all obstacles. */
 export const obstacleLines = (
-  { forks = [], shortfalls = [], unmoved = [] }: Partial<Obstacles>,
+  { forks, shortfalls, unmoved }: Obstacles,
   isSteward = false,
 ): readonly string[] => [
   ...new Set(forks.map((each) => forkLine(each, isSteward))),

@@ -3,8 +3,8 @@ import { Fault } from '#contracts/faults.ts';
 import type { ParsedArgs, OptionSpec } from '#reference/terminal/words.ts';
 
 export const periodWords: OptionSpec = {
-  from: { value: 'DAY', summary: 'the first day, such as 2026-12-01 (UTC)', isNewer: true },
-  to: { value: 'DAY', summary: 'the last day, which is included', isNewer: true },
+  from: { value: 'DAY', summary: 'the first day, such as 2026-12-01 (UTC)' },
+  to: { value: 'DAY', summary: 'the last day, which is included' },
 };
 
 const DAY_MS = 86_400_000;

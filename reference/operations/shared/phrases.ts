@@ -103,7 +103,7 @@ export const dateText = (timestamp: number, cause: DateCause, clock: ClockResult
     : `${dated}, the time of ${theirs}: that clock or yours is wrong`;
 };
 
-/** The facts about an entry that its note reports. A node of an earlier version omits the optional ones. */
+/** The facts about an entry that its note reports. */
 interface Noted {
   readonly kind?: string | undefined;
   readonly status: string;

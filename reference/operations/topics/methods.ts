@@ -59,14 +59,13 @@ const accessText = (node: Node, access: TopicAccess): string => {
 };
 
 const view = (node: Node, topic: TopicView) => {
-  const { access, scope, retention, opener, outdated, ...rest } = topic;
+  const { access, scope, retention, opener, ...rest } = topic;
   return {
     ...rest,
     access: accessText(node, access),
     scope,
     retention: retention === undefined ? null : { ...retention },
-    ...(opener && { opener: nameOf(opener, node.network.genesis) }),
-    ...(outdated && { outdated: outdated.map((did) => nameOf(did, node.network.genesis)) }),
+    ...(opener && { opener: nameOf(opener, node.network.genesis), outdated: [] as string[] }),
   };
 };
 

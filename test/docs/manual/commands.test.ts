@@ -7,13 +7,11 @@ import { groups, subcommands } from '#reference/commands/node/node.ts';
 import { plumbing } from '#reference/commands/node/plumbing/commands.ts';
 import { plumbs } from '#reference/commands/node/plumbing/layers.ts';
 import { subcommand, type Subcommand } from '#reference/commands/node/subcommand.ts';
-import { methods } from '#reference/operations/methods.ts';
-import { currentName, olderName } from '#reference/operations/shared/old-names.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import type { Word } from '#reference/terminal/words.ts';
 import { ROOT } from '#test/support/command.ts';
 import { textOf } from '#test/support/text.ts';
-import { code, codesIn, hasTables, namesUnder, pageOf, rowsUnder, wordsOf } from './page.ts';
+import { code, hasTables, namesUnder, pageOf, rowsUnder, wordsOf } from './page.ts';
 import { formsOf } from './forms.ts';
 
 const COMMON = subcommand({ summary: '', run: () => Promise.resolve(EXIT.ok) }).words;
@@ -78,14 +76,6 @@ it('has every environment variable of the kit that a node command reads', () => 
     .join()
     .match(/(?<=process\.env\[')[A-Z_]+/g);
   expect(new Set(namesUnder('commands', 'Environment variables'))).toEqual(new Set(read));
-});
-
-it('has every older name', () => {
-  const older = [...Object.keys(subcommands), ...Object.keys(methods)].flatMap(
-    (name) => olderName(name) ?? [],
-  );
-  const rows = rowsUnder('versions', 'Older names').map((row) => codesIn(row.join()));
-  expect(new Set(rows)).toEqual(new Set(older.map((name) => [name, currentName(name)])));
 });
 
 it('shows the real output of canon', () => {

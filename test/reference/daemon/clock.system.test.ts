@@ -80,7 +80,7 @@ it('F8: a clock that is set ahead and back by hours while a node runs stops noth
     ['right again', 0],
   ] as const) {
     setClock(hours * HOUR_MS);
-    expect(await alice('ledger.transfer', { to: bob.node.did, amount: '1' })).toMatchObject({
+    expect(await alice('ledger.pay', { to: bob.node.did, amount: '1' })).toMatchObject({
       ok: true,
     });
     expect(await alice('gossip.publish', { topic: PLANS, text: note })).toMatchObject({ ok: true });
@@ -112,7 +112,7 @@ it('a node whose clock is a year ahead is told so, and dates its payments right'
   await started.said(
     /^\S+ \d\d:\d\d:\d\dZ the clock of this computer is 365 days ahead of \S+'s: one/m,
   );
-  const paid = await callNode(control, 'ledger.transfer', { to: bob.node.did, amount: '1' });
+  const paid = await callNode(control, 'ledger.pay', { to: bob.node.did, amount: '1' });
   expect(paid).toMatchObject({ ok: true });
   const [entry] = await until('the payment', () => {
     const rows = bob.node.history('ledger:hours', bob.node.did);

@@ -210,7 +210,7 @@ const under = async (attack: () => Promise<unknown>): Promise<number> => {
   const before = memoryMiB();
   const left = victim.started.out().split('left').length;
   const attacking = attack();
-  const { id } = (await victim.ask('ledger.transfer', { to: friend.did, amount: '0.01' })) as {
+  const { id } = (await victim.ask('ledger.pay', { to: friend.did, amount: '0.01' })) as {
     readonly id: string;
   };
   await until('the payment at the honest peer', async () => {

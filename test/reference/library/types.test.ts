@@ -1,4 +1,4 @@
-/** The types of the library: what 1.0 promised is still there, and the examples of its page compile. */
+/** The types of the library: what the release promised is still there, and the examples of its page compile. */
 import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -14,7 +14,7 @@ const SURFACE = 'test/reference/library/surface';
 
 const ifBroken = (
   file: string,
-): string => `Programs that use the library break by this change, and 1.x promises that they do not. Keep what is gone. Make new
+): string => `Programs that use the library break by this change, and the kit promises that they do not. Keep what is gone. Make new
 options and parameters optional. If old programs do compile, because a parameter was added that they may leave out,
 delete the old line in ${file}.`;
 

@@ -58,29 +58,6 @@ describe('a path that is typed', () => {
   });
 });
 
-describe('a home in the root of the project, where released versions made it', () => {
-  it('is found from another folder, until there is one', async () => {
-    await type(kit, 'node', 'init', 'data', './old', 'network', 'corner');
-    const found = await type(below, 'node', 'balances', 'json', 'data', './old');
-    expect(found).toMatchObject({
-      code: 0,
-      err: "This folder has no ./old. Using the one in the project's root: data ../../old\n",
-    });
-    expect(await type(below, 'node', 'balances', 'json', 'data', '../../old')).toEqual({
-      ...found,
-      err: '',
-    });
-    const { err } = await type(below, 'node', 'init', 'data', './old');
-    const [, fresh = ''] = /^For a new one in this folder: data "(.+)"$/m.exec(err) ?? [];
-    expect(fresh).toBe(join(below, 'old'));
-    await type(below, 'node', 'init', 'data', fresh);
-    expect(await type(below, 'node', 'balances', 'data', './old')).toMatchObject({
-      code: 1,
-      err: expect.stringContaining(`no network in ${fresh}`),
-    });
-  });
-});
-
 describe('a path as other systems have it', () => {
   it('begins with "~" for the home directory, also where no shell reads that', () => {
     expect(typedPath('~/alice')).toBe(`${homedir()}/alice`);

@@ -16,7 +16,7 @@ import { LIST_FILE, readClassList } from '../cohort/list.ts';
 import { above } from '../handout/new-folder.ts';
 import { labsNamed, labsOfClass } from '../labs.ts';
 import { SHEETS_MAX } from './draw.ts';
-import { SCHEMA_1, SCHEMA_2, type Schema } from './files.ts';
+import { EXAM_FILE, SCHEMA_2, type Schema } from './files.ts';
 import { PAGES } from './questions/questions.ts';
 import { mergeOwners, readRecord, type ExamRecord, type Owner } from './record.ts';
 
@@ -33,10 +33,7 @@ export interface ExamRequest {
 
 const usage = (message: string): Fault => new Fault('usage', message);
 
-/**
- * A secret seed has 16 bytes in version 1, and 20 in version 2. Its length shows the version, so the seed is enough to
- * make its exam again.
- */
+/** A secret seed has 16 bytes in version 1, and 20 in version 2. */
 const SEED_BYTES = 20;
 const SEED_OF_VERSION_1 = /^[\da-f]{32}$/;
 
@@ -77,7 +74,7 @@ const labsOf = (
   if (labs.length > 0 && !without) return labs;
   if (without && PAGES[SCHEMA_2].has(without.name)) {
     throw usage(
-      `labs: this exam has a seed from an earlier version of the kit, which had no questions on lab ${without.number}. Name a new folder, and leave out "seed"`,
+      `labs: this exam is from an earlier version of the kit, which had no questions on lab ${without.number}. Name a new folder`,
     );
   }
   const problem = without ? `lab ${without.number} has no` : 'none of your labs has';
@@ -138,8 +135,14 @@ export const readRequest = async (
     throw usage(`seed: ${problem}. Leave out "seed" to get a secret one`);
   }
   if (earlier && seed !== earlier.seed) throw anotherExam('with another seed');
+  // New questions from such a seed would not fit the sheets that were printed.
+  if (!earlier && SEED_OF_VERSION_1.test(seed)) {
+    throw usage(
+      `seed: 32 hex digits belong to an exam of an earlier version. To make it again, copy its ${EXAM_FILE} into OUT. For a new exam, leave out "seed"`,
+    );
+  }
 
-  const schema = earlier?.schema ?? (SEED_OF_VERSION_1.test(seed) ? SCHEMA_1 : SCHEMA_2);
+  const schema = earlier?.schema ?? SCHEMA_2;
   const labs = labsOf(values.get('labs') ?? earlier?.labs.join(), classFile, schema);
   if (earlier && !isDeepStrictEqual(labs, labsNamed(...earlier.labs)))
     throw anotherExam('about other labs');

@@ -10,7 +10,6 @@ import { build, type BuildFailure, type Message, type Metafile } from 'esbuild';
 import { Fault } from '#contracts/faults.ts';
 import { ROOT } from '#start/built.mjs';
 import { discardFolder } from '#start/busy-files.mjs';
-import { movedTo, oldPaths } from '#start/old-paths.mjs';
 import type { Lab } from '#labs/catalog.ts';
 import { listed, typedPaths } from './git.ts';
 
@@ -118,7 +117,6 @@ const sourcesOf = async (copy: KitCopy, files: readonly string[]): Promise<reado
     platform: 'node',
     packages: 'external',
     logLevel: 'silent',
-    plugins: [oldPaths(copy.folder)],
   }).catch((error: unknown) => {
     const { errors = [] } = error as Partial<BuildFailure>;
     const missing = errors.flatMap((message) => missingIn(copy.root, message));
@@ -188,9 +186,7 @@ const filesOf = ({ kind, root }: KitCopy, row: Row): readonly string[] => {
   const optional = [`labs/${name}/README.md`, `labs/${name}/given.ts`];
   return [
     ...stub,
-    ...Object.values(reference).map((file) =>
-      fromRoot(root, movedTo(root, join(root, file)) ?? join(root, file)),
-    ),
+    ...Object.values(reference),
     chapter,
     ...optional.filter((file) => existsSync(join(root, file))),
   ];

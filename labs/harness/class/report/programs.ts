@@ -6,9 +6,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { build, transform } from 'esbuild';
 import { ROOT } from '#start/built.mjs';
-import { oldPaths } from '#start/old-paths.mjs';
 import type { Lab } from '#labs/catalog.ts';
-import { referenceFilesOf } from '../../context/places.ts';
 import { readText } from '../../grading/node/source-text.ts';
 import { solutionOf, stubOf, wheatsOf } from '../../matrix/subjects.ts';
 import { type Piece, piecesOf } from './structure.ts';
@@ -85,9 +83,7 @@ const formsOf = async (file: string): Promise<Forms> => {
 
 /** The files of the reference and all that they import. The catalogue often names only a thin wrapper for a lab. */
 const referenceOf = async (lab: Lab): Promise<readonly string[]> => {
-  const named = Object.values(referenceFilesOf(lab)).filter((file) =>
-    existsSync(path.join(ROOT, file)),
-  );
+  const named = Object.values(lab.reference).filter((file) => existsSync(path.join(ROOT, file)));
   // If the reference of a teacher's lab does not build, the named files are compared.
   const built = await build({
     absWorkingDir: ROOT,
@@ -100,7 +96,6 @@ const referenceOf = async (lab: Lab): Promise<readonly string[]> => {
     platform: 'node',
     packages: 'external',
     logLevel: 'silent',
-    plugins: [oldPaths(ROOT)],
   }).catch(() => undefined);
   const files = new Set(named);
   for (const file of files) {

@@ -7,9 +7,6 @@
 import { heard, isQuiet, textOf } from '../../world/hearing.ts';
 import type { ConsoleOutput } from '../wire.ts';
 
-// Labs that teachers wrote for an earlier release import these functions from this file.
-export { quietly, textOf, whileHearing } from '../../world/hearing.ts';
-
 export interface Printer {
   readonly console: { readonly [method: string]: (...values: unknown[]) => void };
   /** Returns the output since the last call, if there is any, with a note on how much was truncated. */

@@ -1,9 +1,7 @@
 /** The grader's bundler in Node.js: the native esbuild, which runs as a process of its own. */
 import { createRequire, SourceMap, type SourceMapPayload } from 'node:module';
 import type * as esbuild from 'esbuild';
-import { ROOT } from '#start/built.mjs';
 import { endEsbuildAtExit } from '#start/end-esbuild.mjs';
-import { oldPaths } from '#start/old-paths.mjs';
 import type { HostBundler } from '../host.ts';
 
 /** Loads esbuild late, when the children have been started. `import` would take 25 ms longer than `require`. */
@@ -16,11 +14,7 @@ const openService = (): typeof esbuild => {
 export const stop = (): Promise<void> => openService().stop();
 
 export const nativeBundler: HostBundler = {
-  context: (options, isTrusted) =>
-    openService().context({
-      ...options,
-      plugins: [...options.plugins, ...(isTrusted ? [oldPaths(ROOT)] : [])],
-    }),
+  context: (options) => openService().context(options),
   transform: (text, options) => openService().transform(text, options),
   readSourceMap(json) {
     const map = new SourceMap(JSON.parse(json) as SourceMapPayload);

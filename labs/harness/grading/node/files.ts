@@ -2,7 +2,6 @@
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { ROOT } from '#start/built.mjs';
-import { referenceFilesOf } from '../../context/places.ts';
 import type { HostFiles } from '../host.ts';
 import { readText } from './source-text.ts';
 
@@ -28,5 +27,4 @@ export const diskFiles: HostFiles = {
     }
   },
   urlOf: (file) => pathToFileURL(file).href,
-  referenceOf: referenceFilesOf,
 };

@@ -36,6 +36,5 @@ export const createMemoryFiles = (kit: Texts, folder: string, learners: Texts): 
     },
     readAscii: (file) => texts.get(file) ?? '',
     urlOf: (file) => `file://${file}`,
-    referenceOf: ({ reference }) => reference,
   };
 };

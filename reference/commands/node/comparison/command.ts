@@ -1,7 +1,6 @@
 /** The command `node compare`: shows which entries this node or its peers lack, and why. */
 import { ask } from '#reference/daemon/ask.ts';
 import { dataWords } from '#reference/daemon/home/home.ts';
-import { newer } from '#reference/operations/shared/newer.ts';
 import { terminalColumns } from '#reference/terminal/fitted.ts';
 import { show, subcommand } from '../subcommand.ts';
 import { comparisonLines } from './printing.ts';
@@ -32,7 +31,7 @@ export const compare = subcommand({
       currency: values.get('currency'),
     });
     const layout = { isWhole: values.has('all'), columns: terminalColumns() };
-    return show(newer(answer), args, (comparison) => [
+    return show(answer, args, (comparison) => [
       ...comparisonLines(comparison, layout),
       ...(dataWords(home) !== '' && comparison.findings.some((each) => each.commandThere !== null)
         ? ['', 'The other node may need its own "data DIR".']

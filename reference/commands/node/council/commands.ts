@@ -9,7 +9,6 @@ import { ask } from '#reference/daemon/ask.ts';
 import type { Home } from '#reference/daemon/home/home.ts';
 import { checkOutput, textKind, writeOutput } from '#reference/host/output-file.ts';
 import type { ResultOf } from '#reference/operations/methods.ts';
-import { newer } from '#reference/operations/shared/newer.ts';
 import { short, toldTo } from '#reference/operations/shared/phrases.ts';
 import { readNamedText } from '#reference/terminal/read-input.ts';
 import { replacedLinesOf } from '#reference/terminal/replaced.ts';
@@ -17,27 +16,23 @@ import { counted, table } from '#reference/terminal/text.ts';
 import { wholeNumber, type ParsedArgs } from '#reference/terminal/words.ts';
 import { verify } from '../books/commands.ts';
 import { waiting } from '../joining/commands.ts';
-import { choice, show, subcommand, type Older } from '../subcommand.ts';
+import { choice, show, subcommand } from '../subcommand.ts';
 import type { Proven } from './certificate-file.ts';
 import { propose } from './propose.ts';
 import { printStatus } from './status-lines.ts';
 
-const printVoted = ({
-  proposal,
-  gist,
-  notes = [],
-}: Older<ResultOf<'council.vote'>, 'gist' | 'notes'>): readonly string[] => [
-  `voted for ${short(proposal)}${gist === undefined ? '' : `: ${gist}`}`,
+const printVoted = ({ proposal, gist, notes }: ResultOf<'council.vote'>): readonly string[] => [
+  `voted for ${short(proposal)}: ${gist}`,
   ...notes,
 ];
 
 const vote = async (home: Home, args: ParsedArgs): Promise<number> => {
-  const asked = { id: args.rest[0]!, ...(args.values.has('anyway') && { anyway: true }) };
-  return show(newer(await ask(home, 'council.vote', asked)), args, printVoted);
+  const asked = { id: args.rest[0]!, anyway: args.values.has('anyway') };
+  return show(await ask(home, 'council.vote', asked), args, printVoted);
 };
 
 const withdraw = async (home: Home, args: ParsedArgs): Promise<number> => {
-  const answer = newer(await ask(home, 'council.withdraw', { id: args.rest[0]! }));
+  const answer = await ask(home, 'council.withdraw', { id: args.rest[0]! });
   return show(answer, args, ({ proposal, gist, peers, notes }) => [
     `withdrew ${short(proposal)}: ${gist}; ${toldTo(peers)}`,
     ...notes,
@@ -62,7 +57,7 @@ const reopen = async (home: Home, args: ParsedArgs): Promise<number> => {
     anyway: args.values.has('anyway'),
     ...(args.values.has('quorum') && { quorum: wholeNumber(args, 'quorum', 1, [1, STEWARDS_MAX]) }),
   };
-  const answer = newer(await ask(home, 'council.reopen', asked));
+  const answer = await ask(home, 'council.reopen', asked);
   return show(answer, args, printReopened);
 };
 
@@ -114,7 +109,7 @@ const verifyFile = async (home: Home, args: ParsedArgs): Promise<number> => {
   return show(verifyCertificates(referenceLayers, network, bytes), args, printProven);
 };
 
-const anyway = { summary: 'accepts the risk that the refusal names', isNewer: true } as const;
+const anyway = { summary: 'accepts the risk that the refusal names' } as const;
 const quorum = { value: 'N', summary: 'how many must agree (default: all)' };
 
 export const council = choice({

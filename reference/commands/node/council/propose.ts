@@ -3,7 +3,6 @@ import { Fault } from '#contracts/faults.ts';
 import { ask } from '#reference/daemon/ask.ts';
 import { isFingerprint } from '#reference/operations/joining/fingerprint.ts';
 import type { ParamsOf, ResultOf } from '#reference/operations/methods.ts';
-import { newer } from '#reference/operations/shared/newer.ts';
 import { END_LENGTH } from '#reference/operations/shared/people.ts';
 import { short } from '#reference/operations/shared/phrases.ts';
 import { counted } from '#reference/terminal/text.ts';
@@ -14,8 +13,7 @@ import {
   type OptionSpec,
 } from '#reference/terminal/words.ts';
 import { listed, listedByCommas } from '#reference/terminal/lists.ts';
-import { show, subcommand, type Older } from '../subcommand.ts';
-import { forRunningNode } from './older-limits.ts';
+import { show, subcommand } from '../subcommand.ts';
 
 const proposalWords: OptionSpec = {
   deciding: {
@@ -42,28 +40,21 @@ const proposalWords: OptionSpec = {
     byDefault: 'no end',
   },
   quorum: { value: 'N', summary: 'stewards: votes for a certificate' },
-  by: { value: 'KEY', summary: 'replace: the fingerprint or DID of the new key', isNewer: true },
-};
-
-/** The options of decisions that released versions do not know. */
-const noticeWords: OptionSpec = {
+  by: { value: 'KEY', summary: 'replace: the fingerprint or DID of the new key' },
   name: {
     value: 'NAME',
     summary: 'member: the name',
     byDefault: 'the one that the newcomer asked for',
-    isNewer: true,
   },
   decimals: {
     value: 'N',
     summary: 'currency: digits after the point',
     byDefault: '2',
-    isNewer: true,
   },
-  shown: { value: 'TEXT', summary: 'currency: how people write it, such as €', isNewer: true },
+  shown: { value: 'TEXT', summary: 'currency: how people write it, such as €' },
   anyway: {
     summary:
       'proposes even if another proposal waits for your vote, or a ruling moves more than the disputed entry',
-    isNewer: true,
   },
 };
 
@@ -240,9 +231,9 @@ const printProposed = ({
   voted,
   refused,
   peers,
-  limits = [],
-  notes = [],
-}: Older<ResultOf<'council.propose'>, 'limits' | 'notes'>): readonly string[] => [
+  limits,
+  notes,
+}: ResultOf<'council.propose'>): readonly string[] => [
   `proposed ${short(id)}: ${gist}; sent to ${counted(peers, 'peer', 'peers')}`,
   ...(voted ? ['you voted for it'] : []),
   ...(refused === null ? [] : [`you have not voted for it: ${refused}`]),
@@ -256,17 +247,12 @@ export const propose = subcommand({
   usage: 'WHAT',
   forms: FORMS,
   restMax: 3,
-  words: { ...proposalWords, ...noticeWords },
+  words: proposalWords,
   async run(home, args) {
     const wish = await wishOf(args);
     checkTerms(wish.kind === 'newcomers' ? 'member' : wish.kind, args);
-    const complete = await forRunningNode(home, wish);
-    if (!complete.ok) return show(complete, args);
-    const asked = {
-      ...complete.value,
-      ...(args.values.has('anyway') && { anyway: true }),
-    };
-    const answer = newer(await ask(home, 'council.propose', asked));
+    const asked = { ...wish, ...(args.values.has('anyway') && { anyway: true }) };
+    const answer = await ask(home, 'council.propose', asked);
     return show(answer, args, printProposed);
   },
 });

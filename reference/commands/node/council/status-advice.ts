@@ -4,27 +4,8 @@
  */
 import type { ResultOf } from '#reference/operations/methods.ts';
 import { short } from '#reference/operations/shared/phrases.ts';
-import type { Older } from '../subcommand.ts';
 
-/**
- * The answer of `council.status`. A node that was started before an update lacks these fields, and some nested ones.
- */
-export type Shown = Older<
-  ResultOf<'council.status'>,
-  | 'replacements'
-  | 'promised'
-  | 'unnamed'
-  | 'requests'
-  | 'waitsFor'
-  | 'notChosen'
-  | 'passedOver'
-  | 'withdrawn'
-  | 'covered'
-  | 'suspended'
-  | 'ordering'
-  | 'forks'
-  | 'shortfalls'
->;
+type Status = ResultOf<'council.status'>;
 
 const REOPEN = 'npm run node council reopen';
 
@@ -35,11 +16,11 @@ const someAmong = (names: readonly string[], needed: number): string => {
 };
 
 /** Whose vote, and whose node, the council waits for. */
-export const awaitedLines = (council: Shown): readonly string[] => {
-  const { quorum, open, next, waitsFor = [], ordering, undecidable } = council;
-  if (!ordering || ordering.mode === 'direct') {
+export const awaitedLines = (council: Status): readonly string[] => {
+  const { quorum, open, next, waitsFor, ordering, undecidable } = council;
+  if (ordering.mode === 'direct') {
     const needed = quorum - Math.max(0, ...open.map(({ votes }) => votes.length));
-    return waitsFor.length > 0 && !undecidable && !ordering?.needsReopening
+    return waitsFor.length > 0 && !undecidable && !ordering.needsReopening
       ? [`number ${next} waits for the vote of ${someAmong(waitsFor, needed)}`]
       : [];
   }
@@ -68,7 +49,7 @@ const naming = (names: readonly string[], line: (whom: string) => string): reado
 
 /** Who cannot see which proposals. The version of a `silent` steward is unknown. */
 const hiddenLines = (
-  { quorum, open, suspended = [], ordering }: Shown,
+  { quorum, open, suspended, ordering }: Status,
   silent: readonly string[],
 ): readonly string[] => {
   const unaware = ({ hiddenFrom = [] }: { readonly hiddenFrom?: readonly string[] }) => hiddenFrom;
@@ -79,7 +60,7 @@ const hiddenLines = (
   const ids = hidden.map(({ id }) => short(id)).join(', ');
   const [is, it] = hidden.length === 1 ? ['is', 'it'] : ['are', 'them'];
   const must = stewards.some((name) => silent.includes(name)) ? 'may have to' : 'must';
-  const repeatable = ordering?.proposesDirectly && ordering.earlier.length > 0 ? hidden : suspended;
+  const repeatable = ordering.proposesDirectly && ordering.earlier.length > 0 ? hidden : suspended;
   return [
     ...naming(
       stewards,
@@ -93,11 +74,9 @@ const hiddenLines = (
 };
 
 /** Which stewards may run an earlier version, and what they cannot see or do. */
-export const versionLines = (council: Shown): readonly string[] => {
-  const { ordering, quorum, withdrawn = [] } = council;
-  if (!ordering) return [];
-  const versions: Older<typeof ordering, 'earlier'> = ordering;
-  const { mode, unannounced, earlier = [], withoutWithdrawals, needsReopening } = versions;
+export const versionLines = (council: Status): readonly string[] => {
+  const { ordering, quorum, withdrawn } = council;
+  const { mode, unannounced, earlier, withoutWithdrawals, needsReopening } = ordering;
   if (needsReopening) {
     return naming(
       unannounced,
@@ -134,12 +113,7 @@ export const versionLines = (council: Shown): readonly string[] => {
  * What to type if binding votes block the next number. If a vote can still decide it, that is advised, and not a
  * reopening.
  */
-const waysOut = ({ next, stewards, undecidable, ordering }: Shown): readonly string[] => {
-  if (!ordering?.completable) {
-    return undecidable || ordering?.isBlocked
-      ? ['the running node is of an earlier version: start it again for a way out']
-      : [];
-  }
+const waysOut = ({ next, stewards, undecidable, ordering }: Status): readonly string[] => {
   const { completable, isBlocked, needsReopening, isReopened, reopenedBy } = ordering;
   if (!needsReopening) {
     return (isBlocked ? completable : []).map(
@@ -165,9 +139,9 @@ const waysOut = ({ next, stewards, undecidable, ordering }: Shown): readonly str
  * Names the stewards who voted for a withdrawn proposal. A direct vote is binding at once, so they can vote for nothing
  * else in this number.
  */
-const wastedVotes = ({ next, withdrawn = [], ordering }: Shown): readonly string[] =>
+const wastedVotes = ({ next, withdrawn, ordering }: Status): readonly string[] =>
   withdrawn.flatMap(({ id }) => {
-    const tied = ordering?.awaited ? [] : (ordering?.tied ?? []);
+    const tied = ordering.awaited ? [] : ordering.tied;
     const voters = tied.filter(({ proposal }) => proposal === id).map(({ steward }) => steward);
     return naming(
       voters,
@@ -177,9 +151,9 @@ const wastedVotes = ({ next, withdrawn = [], ordering }: Shown): readonly string
   });
 
 /** Split votes, and the way out. */
-export const splitLines = (council: Shown): readonly string[] => {
+export const splitLines = (council: Status): readonly string[] => {
   const { next, isSteward, undecidable, ordering } = council;
-  const { isReopened, reopenedBy = [] } = ordering ?? {};
+  const { isReopened, reopenedBy } = ordering;
   return [
     ...(undecidable ? [`number ${next} is undecidable: its votes are split`] : []),
     ...naming(

@@ -6,14 +6,12 @@ import { councilWaitLine, short } from '#reference/operations/shared/phrases.ts'
 import { time } from '#reference/terminal/printable.ts';
 import { counted, pairs, table } from '#reference/terminal/text.ts';
 import { requestLines } from '../joining/lines.ts';
-import type { Older } from '../subcommand.ts';
 import { brokenLines } from './broken.ts';
-import { awaitedLines, splitLines, versionLines, type Shown } from './status-advice.ts';
+import { awaitedLines, splitLines, versionLines } from './status-advice.ts';
 
 type Status = ResultOf<'council.status'>;
 type Proposal = Status['open'][number];
-/** A key replacement. A node of an earlier version does not report `movable`. */
-type Replacement = Older<Status['replacements'][number], 'movable'>;
+type Replacement = Status['replacements'][number];
 
 const isByHand = ({ abstention }: Proposal): boolean =>
   abstention !== null && BY_HAND.includes(abstention.why);
@@ -30,7 +28,7 @@ const STEPS: { readonly [Step in Replacement['step']]: string } = {
   done: 'done',
 };
 
-const replacedLine = ({ name, account, step, left, movable = left }: Replacement): string =>
+const replacedLine = ({ name, account, step, left, movable }: Replacement): string =>
   [
     `${name} by ${account}: ${STEPS[step]}`,
     ...(left === null ? [] : [`the old key has ${left}`]),
@@ -40,25 +38,24 @@ const replacedLine = ({ name, account, step, left, movable = left }: Replacement
 const proposalTable = (open: readonly Proposal[], quorum: number): readonly string[] =>
   table(
     ['proposal', 'kind', 'by', 'votes', 'date (UTC)', 'what', 'why this node waits'],
-    open.map(({ id, kind, subject, by, votes, timestamp, gist, warning, abstention }) => [
+    open.map(({ id, subject, by, votes, timestamp, gist, warning, abstention }) => [
       short(id),
-      // A node of an earlier version has no subject and no date.
-      subject ?? kind,
+      subject,
       by,
       votes.join(', ') || 'nobody',
-      timestamp === undefined ? null : time(timestamp).split(' ')[0]!,
+      time(timestamp).split(' ')[0]!,
       warning ? `${gist}. WARNING: ${warning}` : gist,
       abstention && votes.length < quorum ? `${abstention.why}: ${abstention.reason}` : null,
     ]),
   );
 
 const passedOverLines = ({
-  passedOver = [],
-  withdrawn = [],
-  suspended = [],
-  notChosen = [],
-  covered = 0,
-}: Shown): readonly string[] => [
+  passedOver,
+  withdrawn,
+  suspended,
+  notChosen,
+  covered,
+}: Status): readonly string[] => [
   ...(covered > 0 ? [`skipped: ${counted(covered, 'checkpoint')} that a newer one covers`] : []),
   ...withdrawn
     .filter(({ isRecent }) => isRecent)
@@ -72,9 +69,9 @@ const passedOverLines = ({
 ];
 
 /** What the stewards have to decide, and what that waits for. */
-const agendaLines = (council: Shown): readonly string[] => {
+const agendaLines = (council: Status): readonly string[] => {
   const { stewards, quorum, open, isSteward, councilWait } = council;
-  const { replacements = [], promised = [], unnamed = [], requests = 0 } = council;
+  const { replacements, promised, unnamed, requests } = council;
   const wantsVote = open.some(
     (each) => isByHand(each) && each.votes.length < quorum && !each.isRefused,
   );
@@ -104,17 +101,17 @@ const agendaLines = (council: Shown): readonly string[] => {
   ];
 };
 
-export const printStatus = (council: Shown): readonly string[] => {
+export const printStatus = (council: Status): readonly string[] => {
   const { quorum, last, next, voted, isSteward, broken } = council;
   // Only with direct votes (a yes is binding at once) do stewards propose in turn, and have one vote for each number.
-  const isDirect = !broken && (council.ordering?.mode ?? 'direct') === 'direct';
+  const isDirect = !broken && council.ordering.mode === 'direct';
   return [
     ...pairs({
       stewards: `${council.stewards.join(', ')}; a decision needs ${counted(quorum, 'vote')} (epoch ${council.epoch})`,
       'this node': isSteward ? 'has a vote' : 'has no vote',
       certified: council.certified,
       accepted: council.accepted,
-      last: last ? `${last.subject ?? last.kind}: ${last.gist}` : 'none yet',
+      last: last ? `${last.subject}: ${last.gist}` : 'none yet',
       next: broken
         ? null
         : `number ${next}${isDirect ? `, ${council.onTurn ?? ''} proposes first` : ''}`,

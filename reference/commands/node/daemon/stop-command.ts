@@ -6,7 +6,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Fault } from '#contracts/faults.ts';
-import { accepted, refused } from '#contracts/outcome.ts';
+import { accepted } from '#contracts/outcome.ts';
 import { runningOr } from '#reference/daemon/ask.ts';
 import { notRunning, type Home } from '#reference/daemon/home/home.ts';
 import { isInUse, nobodyRuns, refuseIfInUse } from '#reference/daemon/home/running-nodes.ts';
@@ -25,9 +25,6 @@ interface Stopped {
   readonly unconfirmed: readonly Unconfirmed[];
 }
 
-const killing = (pid: number): string =>
-  process.platform === 'win32' ? `taskkill /f /pid ${pid}` : `kill ${pid}`;
-
 /** Waits until the process has ended or the store is unlocked. A program that embeds a node may outlive the node. */
 const untilEnded = async (home: Home, pid: number): Promise<void> => {
   for (let waitedMs = POLL_MS; waitedMs <= WAIT_MS_MAX; waitedMs += POLL_MS) {
@@ -45,16 +42,7 @@ const stopRunning = async (home: Home, control: Control): Promise<MethodAnswer<S
   // A copy of a directory has the `control.json` of the original.
   if (!(await isInUse(home))) throw notRunning(home);
   const status = await callNode(control, 'network.status');
-  try {
-    await requestStop(control);
-  } catch (error) {
-    // A Fault without a `cause` means that the server has answered that it has no such route.
-    if (!(error instanceof Fault) || error.cause !== undefined) throw error;
-    return refused(
-      'method_unknown',
-      `the running node is of an earlier version, which has no "stop". Press Ctrl-C in its terminal, or type "${killing(pid)}"`,
-    );
-  }
+  await requestStop(control);
   await untilEnded(home, pid);
   return accepted({ pid, unconfirmed: status.ok ? status.value.unconfirmed : [] });
 };

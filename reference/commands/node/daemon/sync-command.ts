@@ -11,7 +11,6 @@ import type { ResultOf } from '#reference/operations/methods.ts';
 import { unconfirmedLines } from '#reference/operations/network/unconfirmed.ts';
 import { SYNC_CALL_MS_MAX } from '#reference/operations/shared/limits.ts';
 import type { MethodAnswer } from '#reference/operations/shared/method.ts';
-import { newer } from '#reference/operations/shared/newer.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { printWarning } from '#reference/terminal/print.ts';
 import { wholeNumber, type ParsedArgs } from '#reference/terminal/words.ts';
@@ -49,7 +48,7 @@ const inRunningNode = async (
     const dialled = await callNode(control, 'network.dial', { address });
     if (!dialled.ok) return dialled;
   }
-  return newer(await callUntil(timeoutMs, (params) => callNode(control, 'network.sync', params)));
+  return await callUntil(timeoutMs, (params) => callNode(control, 'network.sync', params));
 };
 
 /** Runs a node for one sync. Resolves to undefined if a signal has ended the node first. */

@@ -22,41 +22,29 @@ import { quoted, allPrintable, pairs, printable } from '#reference/terminal/text
 import { lagLines } from '../comparison/lags.ts';
 import { newcomerLine } from '../joining/lines.ts';
 import { peopleTable } from '../people-table.ts';
-import { choice, question, show, showJson, subcommand, type Older } from '../subcommand.ts';
+import { choice, question, show, showJson, subcommand } from '../subcommand.ts';
 import { counterLines } from './counters.ts';
 import { dialLines, joiningLines, SEPARATED } from './link-advice.ts';
 
-/** A node that was started before an update may lack these fields. */
-type Status = Older<
-  ResultOf<'network.status'>,
-  | 'addresses'
-  | 'home'
-  | 'clock'
-  | 'search'
-  | 'foreign'
-  | 'dials'
-  | 'unconfirmed'
-  | 'unmoved'
-  | 'lags'
->;
+type Status = ResultOf<'network.status'>;
 
 /** Prints one line for each fact, and below them any problems and notable counters. */
 const printStatus = ({
   network,
-  addresses = [],
+  addresses,
   cut,
   counters,
   home,
   search,
-  foreign = [],
+  foreign,
   dials: _,
   clock,
   layers,
-  unconfirmed = [],
+  unconfirmed,
   keyWarning,
   unmoved,
   newcomer,
-  lags = [],
+  lags,
   ...facts
 }: Status): readonly string[] => [
   ...pairs({
@@ -77,10 +65,10 @@ const printStatus = ({
   ...keyWarningLines(keyWarning),
   ...unmovedLines(unmoved),
   ...(newcomer ? [newcomerLine(newcomer, facts.peers > 0)] : []),
-  ...(home?.checking ? ['this node is still checking its older records'] : []),
-  ...(home?.loss ? [home.loss.reason] : []),
-  ...(home?.objection ? [`this node signs nothing for now: ${home.objection.reason}`] : []),
-  ...(home?.councilWait ? [councilWaitLine(home.councilWait)] : []),
+  ...(home.checking ? ['this node is still checking its older records'] : []),
+  ...(home.loss ? [home.loss.reason] : []),
+  ...(home.objection ? [`this node signs nothing for now: ${home.objection.reason}`] : []),
+  ...(home.councilWait ? [councilWaitLine(home.councilWait)] : []),
   ...(clock ? [clockText(clock)] : []),
   ...counterLines(counters),
 ];
@@ -106,14 +94,14 @@ const linkTable = (links: ResultOf<'network.peers'>): readonly string[] =>
   );
 
 /** Addresses that somebody gave, and that have led to no link. */
-const unlinkedLines = (dials: Status['dials'] = []): readonly string[] =>
+const unlinkedLines = (dials: Status['dials']): readonly string[] =>
   dials
     .filter(({ peer, foreign }) => peer === null && foreign === null)
     .map(({ address, reason }) => noLinkLine(address, reason ?? 'a dial is under way'));
 
 /** Why there may be no link, the most useful first, and what to do. */
 const noLinkLines = (status: Status, home: Home): readonly string[] => {
-  const { address, addresses = [], network, search, foreign = [], dials } = status;
+  const { address, addresses, network, search, foreign, dials } = status;
   return [
     'no open links',
     ...foreignLines(foreign),

@@ -6,23 +6,19 @@ import { askInEach, withOthers } from '#reference/operations/payments/others.ts'
 import { unitText } from '#reference/operations/shared/units.ts';
 import { quoted } from '#reference/terminal/text.ts';
 import { peopleTable } from '../people-table.ts';
-import { show, subcommand, type Older } from '../subcommand.ts';
+import { show, subcommand } from '../subcommand.ts';
 import { sheetWords, showSheet, wantsSheet } from './sheet.ts';
 
-/** A node of an earlier version names only accounts that are in an entry. */
-type Balances = Older<
-  ResultOf<'ledger.balance'>,
-  'idle' | 'others' | 'forks' | 'shortfalls' | 'unmoved'
->;
+type Balances = ResultOf<'ledger.balance'>;
 
 const print = ({
   accounts,
-  idle = [],
+  idle,
   sum,
-  others = [],
-  forks = [],
-  shortfalls = [],
-  unmoved = [],
+  others,
+  forks,
+  shortfalls,
+  unmoved,
   ...unit
 }: Balances): readonly string[] => [
   ...peopleTable(
@@ -56,7 +52,7 @@ export const balances = subcommand({
     }
     const all = await askInEach(balancesIn, typed);
     if (!all.ok) return show(all, args);
-    const rows = all.value.flatMap(({ accounts, idle = [], ...unit }: Balances) =>
+    const rows = all.value.flatMap(({ accounts, idle, ...unit }: Balances) =>
       [...accounts, ...idle].map(({ name, balance, limit, did }) => [
         name,
         { amount: balance },

@@ -8,35 +8,19 @@ import { periodOf, periodText, periodWords } from '#reference/operations/payment
 import { askInEach, withOthers } from '#reference/operations/payments/others.ts';
 import { STATEMENT_HEADINGS, statementRows } from '#reference/operations/payments/statement.ts';
 import { HISTORY_ROWS_MAX } from '#reference/operations/shared/limits.ts';
-import { newer } from '#reference/operations/shared/newer.ts';
 import { brief, noteOf, short, signedAt, withTimes } from '#reference/operations/shared/phrases.ts';
 import { unitText } from '#reference/operations/shared/units.ts';
 import { counted, quoted, table } from '#reference/terminal/text.ts';
 import { commandsHere } from '#reference/terminal/commands-here.ts';
 import { capital, wholeNumber, type ParsedArgs } from '#reference/terminal/words.ts';
-import { currencyWord, show, subcommand, type Older } from '../subcommand.ts';
+import { currencyWord, show, subcommand } from '../subcommand.ts';
 import { sheetWords, showSheet, wantsSheet } from './sheet.ts';
 
 type Journal = ResultOf<'ledger.journal'>;
-/** A node of an earlier version only has `ledger.history`. */
-type History = Older<Journal, 'others' | 'isSteward' | 'did' | 'balance' | 'idle' | 'unconfirmed'>;
-type Entry = Older<
-  History['entries'][number],
-  | 'kind'
-  | 'from'
-  | 'to'
-  | 'amount'
-  | 'balance'
-  | 'lines'
-  | 'refunds'
-  | 'disputed'
-  | 'frozen'
-  | 'unmoved'
-  | 'unconfirmed'
->;
+type Entry = Journal['entries'][number];
 
-/** The other party of an entry: `from bob`, `to carol, dan`. A node of an earlier version does not report the payee. */
-const otherSide = (account: string, { change, author, from = author, to }: Entry): string => {
+/** The other party of an entry: `from bob`, `to carol, dan`. */
+const otherSide = (account: string, { change, from, to }: Entry): string => {
   const isPaying = change.startsWith('-') || (!change.startsWith('+') && from === account);
   const [word, names] = isPaying ? ['to', to] : ['from', from];
   return names ? `${word} ${names}` : '';
@@ -48,9 +32,9 @@ const columnsOf = (account: string, isEverybody: boolean): readonly Column[] => 
   ['time (UTC)', signedAt],
   ...(isEverybody
     ? ([
-        ['amount', ({ amount = '' }) => amount],
-        ['from', ({ from = '' }) => from],
-        ['to', ({ to = '' }) => to],
+        ['amount', ({ amount }) => amount],
+        ['from', ({ from }) => from],
+        ['to', ({ to }) => to],
       ] satisfies Column[])
     : ([
         ['change', ({ change }) => change],
@@ -96,12 +80,12 @@ const print = (
     entries: all,
     cursor,
     balance,
-    idle = [],
-    unconfirmed = [],
-    others = [],
-    isSteward = false,
+    idle,
+    unconfirmed,
+    others,
+    isSteward,
     ...unit
-  }: History,
+  }: Journal,
   args: ParsedArgs,
 ): readonly string[] => {
   // This hides rulings that change nothing, as when a balance moves from a replaced key to the new one: the history
@@ -141,8 +125,8 @@ const print = (
 };
 
 /** A hint if a typed option is also a member's name. With a capital letter, the word means the member. */
-const hintsAbout = ({ values }: ParsedArgs, { entries }: History): readonly string[] => {
-  const names = new Set(entries.flatMap(({ lines = [] }: Entry) => lines.map(({ name }) => name)));
+const hintsAbout = ({ values }: ParsedArgs, { entries }: Journal): readonly string[] => {
+  const names = new Set(entries.flatMap(({ lines }) => lines.map(({ name }) => name)));
   return [...values.keys()]
     .filter((word) => names.has(word))
     .map((word) => `"${word}" is a word here. For the member, type "${capital(word)}"`);
@@ -162,7 +146,6 @@ const run = async (home: Home, args: ParsedArgs): Promise<number> => {
   const limit = wholeNumber(args, 'limit', HISTORY_ROWS_MAX, [1, HISTORY_ROWS_MAX]);
   const everybody = values.has('all') || (isSheet && rest.length === 0);
   const period = periodOf(args);
-  const isNewer = everybody || Object.keys(period).length > 0;
   const entries = (currency?: string) => ask(home, 'ledger.history', { ...asked, currency, limit });
   const journal = (currency?: string) =>
     ask(home, 'ledger.journal', {
@@ -172,7 +155,7 @@ const run = async (home: Home, args: ParsedArgs): Promise<number> => {
       everybody,
       limit: isSheet && !values.has('limit') ? undefined : limit,
     });
-  const hint = (given: History): void => {
+  const hint = (given: Journal): void => {
     for (const each of hintsAbout(args, given)) process.stderr.write(`${commandsHere(each)}\n`);
   };
   if (isSheet) {
@@ -181,15 +164,13 @@ const run = async (home: Home, args: ParsedArgs): Promise<number> => {
     all.value.forEach(hint);
     return showSheet(args, STATEMENT_HEADINGS, all.value.flatMap(statementRows));
   }
-  // People see rulings among the entries. Programs of earlier versions expect only entries there.
+  // People see rulings among the entries. JSON has them only with `all` or a period.
   const isJson = values.has('json');
-  const historyIn = isNewer || !isJson ? journal : entries;
+  const historyIn = !isJson || everybody || Object.keys(period).length > 0 ? journal : entries;
   const first = await historyIn(typed);
-  const answer = isJson ? await withOthers<History>(first, historyIn) : first;
-  const isOlder = !answer.ok && answer.status === 'method_unknown';
-  const given = isOlder && !isNewer ? await entries(typed) : newer<History>(answer);
-  if (given.ok) hint(given.value);
-  return show<History>(given, args, (value) => print(value, args));
+  const answer = isJson ? await withOthers(first, historyIn) : first;
+  if (answer.ok) hint(answer.value);
+  return show(answer, args, (value) => print(value, args));
 };
 
 export const history = subcommand({

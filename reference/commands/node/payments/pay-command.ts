@@ -5,10 +5,9 @@ import type { Home } from '#reference/daemon/home/home.ts';
 import { keyWarningLines } from '#reference/operations/credit/advice.ts';
 import type { ParamsOf, ResultOf } from '#reference/operations/methods.ts';
 import type { MethodAnswer } from '#reference/operations/shared/method.ts';
-import { newer } from '#reference/operations/shared/newer.ts';
 import { short, toldTo } from '#reference/operations/shared/phrases.ts';
 import { unitText } from '#reference/operations/shared/units.ts';
-import { show, subcommand, type Older } from '../subcommand.ts';
+import { show, subcommand } from '../subcommand.ts';
 import { canConfirm, confirm } from './confirm.ts';
 
 const print = ({
@@ -21,7 +20,7 @@ const print = ({
   isRunning,
   keyWarning,
   ...unit
-}: Older<ResultOf<'ledger.pay'>, 'note' | 'isRunning'>): readonly string[] => [
+}: ResultOf<'ledger.pay'>): readonly string[] => [
   `you paid ${to} ${amount} ${unitText(unit)}; entry ${short(id)} is stored here`,
   ...(note ? [note] : []),
   ...(dated ? [dated] : []),
@@ -34,17 +33,13 @@ const payConfirmed = async (
   home: Home,
   payment: ParamsOf<'ledger.pay'>,
 ): Promise<MethodAnswer<ResultOf<'ledger.pay'>>> => {
-  const first = newer(await ask(home, 'ledger.pay', { ...payment, spendable: true }));
-  if (first.ok) return first;
-  if (first.status === 'key_forked') {
-    const paid = (await confirm(first.reason)) ?? (await ask(home, 'ledger.pay', payment));
-    if (!paid.ok) return paid;
-    // The person has read the warning.
-    const { keyWarning: _, ...value } = paid.value;
-    return { ...paid, value };
-  }
-  // A running node of an earlier version cannot check whether the payee can spend the payment.
-  return first.status === 'method_unknown' ? ask(home, 'ledger.pay', payment) : first;
+  const first = await ask(home, 'ledger.pay', { ...payment, spendable: true });
+  if (first.ok || first.status !== 'key_forked') return first;
+  const paid = (await confirm(first.reason)) ?? (await ask(home, 'ledger.pay', payment));
+  if (!paid.ok) return paid;
+  // The person has read the warning.
+  const { keyWarning: _, ...value } = paid.value;
+  return { ...paid, value };
 };
 
 const USAGE = 'TO AMOUNT [CURRENCY]';
@@ -59,23 +54,19 @@ export const pay = subcommand({
     from: {
       value: 'FILE',
       summary: 'pays the list in this CSV file, in place of TO AMOUNT',
-      isNewer: true,
     },
-    dry: { summary: 'shows the payments of the list, and pays nothing', isNewer: true },
+    dry: { summary: 'shows the payments of the list, and pays nothing' },
     'as-new': {
       value: 'LINES',
       summary: 'pays these possible duplicates: all, or lines such as 2,5-9',
-      isNewer: true,
     },
     'as-paid': {
       value: 'LINES',
       summary: 'skips these possible duplicates, because they are paid',
-      isNewer: true,
     },
     anyway: {
       summary:
         'pays even a replaced key or a DID that resembles a known one; pays a paid list again',
-      isNewer: true,
     },
   },
   async run(home, args) {
@@ -96,8 +87,7 @@ export const pay = subcommand({
       currency,
       memo: values.get('memo'),
       refunds: values.get('refunds'),
-      // The field is sent only if it was typed, because a node that was started before an update may not know it.
-      anyway: values.has('anyway') || undefined,
+      anyway: values.has('anyway'),
     };
     const answer = await (canConfirm(args)
       ? payConfirmed(home, payment)

@@ -2,9 +2,7 @@
  * Decides when the node sends the reader lists of a private topic to a connected reader. The lists are the invitation,
  * and each reader gets them whether it has joined the topic or not.
  *
- * A list is not acknowledged, and a link may lose it. So it is sent again, after a pause that doubles each time. A peer
- * whose version is too old for private topics answers with `unsubscribe`, and then gets the lists only after the
- * longest pause.
+ * A list is not acknowledged, and a link may lose it. So it is sent again, after a pause that doubles each time.
  */
 import type { Did, Topic } from '#contracts/identifiers.ts';
 import type { PrivateTopic } from './registry.ts';
@@ -21,22 +19,12 @@ interface LastSent {
 export interface Inviting {
   /** Whether the lists are due to be sent to a peer. If so, they count as sent, and the caller must send them. */
   isDue(now: number, peer: Did, topic: PrivateTopic): boolean;
-  /**
-   * Marks a peer as outdated, because it has answered that it has no such topic. Returns false and does nothing if the
-   * peer was not invited to that topic.
-   */
-  onDeclined(peer: Did, topic: Topic): boolean;
-  /** Whether the version of a connected peer is too old for private topics. */
-  isOutdated(peer: Did): boolean;
-  /** Records that the peer has subscribed to a private topic, so its version is not too old. */
-  onSubscribed(peer: Did): void;
   /** Deletes the state about a peer. The caller must call this when the peer disconnects. */
   forget(peer: Did): void;
 }
 
 export const createInviting = (): Inviting => {
   const sent = new Map<Did, Map<Topic, LastSent>>();
-  const outdated = new Set<Did>();
 
   return {
     isDue(now, peer, { topic, lists }) {
@@ -44,21 +32,12 @@ export const createInviting = (): Inviting => {
       const last = ofPeer.get(topic);
       const isKnown = last?.lists === lists;
       if (lists.length === 0 || (isKnown && now < last.againAt)) return false;
-      const doubled = isKnown ? Math.min(last.pauseMs * 2, PAUSE_MS_MAX) : PAUSE_MS_MIN;
-      const pauseMs = outdated.has(peer) ? PAUSE_MS_MAX : doubled;
+      const pauseMs = isKnown ? Math.min(last.pauseMs * 2, PAUSE_MS_MAX) : PAUSE_MS_MIN;
       sent.set(peer, ofPeer.set(topic, { lists, pauseMs, againAt: now + pauseMs }));
       return true;
     },
-    onDeclined(peer, topic) {
-      if (!sent.get(peer)?.has(topic)) return false;
-      outdated.add(peer);
-      return true;
-    },
-    isOutdated: (peer) => outdated.has(peer),
-    onSubscribed: (peer) => void outdated.delete(peer),
     forget(peer) {
       sent.delete(peer);
-      outdated.delete(peer);
     },
   };
 };

@@ -137,11 +137,10 @@ export const createNamed = (options: NamedOptions): NamedTopics => {
 
   /** The operator's views of the topics behind a name. */
   const viewsOf = (views: readonly TopicView[], { name, access }: Channel): readonly TopicView[] =>
-    registry.behind(name).flatMap(({ topic, opener, readers }) => {
+    registry.behind(name).flatMap(({ topic, opener }) => {
       const view = views.find((each) => each.topic === topic);
       const isOwn = opener === self && access !== undefined;
-      const outdated = [...readers].filter(privateTopics.isOutdated);
-      return view ? [{ ...view, topic: name, opener, outdated, ...(isOwn && { access }) }] : [];
+      return view ? [{ ...view, topic: name, opener, ...(isOwn && { access }) }] : [];
     });
 
   const publish: Node['publish'] = async (name, text) => {

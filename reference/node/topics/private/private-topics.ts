@@ -61,7 +61,6 @@ export interface PrivateTopics {
    * arrives while the public topic is empty, it replaces that topic.
    */
   onPublicOpened(name: Topic): void;
-  isOutdated(peer: Did): boolean;
   /**
    * Replaces each of this node's own topics that has a reader who is not trusted enough any more, with a new topic
    * without that reader. The caller must call this when trust may have changed, and before a note is signed.
@@ -233,16 +232,6 @@ export const createPrivateTopics = (options: PrivateTopicsOptions): PrivateTopic
     return record.ok && learn(record.value);
   };
 
-  /**
-   * Handles a peer's answer that it has no such topic. If the peer is a reader, its version is too old for private
-   * topics.
-   */
-  const onDeclined = (peer: Did, topic: Topic): void => {
-    if (!gossips.has(topic) || topicPeers.subscribers(topic).includes(peer)) return;
-    if (!isPrivate(topic) || !inviting.onDeclined(peer, topic)) return;
-    host.log('warn', 'reader_outdated', { peer, topic: registry.byTopic(topic)?.name });
-  };
-
   const openOwn: PrivateTopics['openOwn'] = (channel) => {
     privateStorage.openOwn(channel);
     follow(channel.name);
@@ -262,12 +251,7 @@ export const createPrivateTopics = (options: PrivateTopicsOptions): PrivateTopic
     },
     onPublicOpened: (name) => void undecided.add(name),
     removeDistrusted,
-    isOutdated: inviting.isOutdated,
     takeInvitations(peer, message) {
-      if (message.type === 'subscribe' && message.topics.some(isPrivate))
-        inviting.onSubscribed(peer);
-      if (message.type === 'unsubscribe')
-        message.topics.forEach((topic) => onDeclined(peer, topic));
       if (!('records' in message) || !isPrivate(message.topic)) return false;
       const { type, topic, records: claims } = message;
       // If the topic is open here, gossip gets the message too, unless it contains only known or own lists.

@@ -5,6 +5,7 @@ import { afterAll, expect, it } from 'vitest';
 import { placesFor } from '#labs/harness/context/places.ts';
 import { filesOf } from '#labs/harness/course/folder.ts';
 import { addPrograms } from '#labs/harness/commands/chapter-programs.ts';
+import { withCurrentImports } from '#labs/harness/commands/moved-imports.ts';
 import { cleanUp, ROOT, temporary } from '#test/support/command.ts';
 
 afterAll(cleanUp);
@@ -33,6 +34,42 @@ it('a course folder gets the programs that it lacks, and keeps those that it has
   expect(notesIn(course)).toEqual(['added to modules/run: 03-errors.ts']);
   expect(readdirSync(folder)).toEqual(all);
   expect(readFileSync(join(folder, '02-names.ts'), 'utf8')).toBe('mine');
+});
+
+it('old imports in a copy are rewritten once, and every other byte stays', () => {
+  const course = temporary();
+  writeFileSync(join(course, 'package.json'), filesOf('^1.2.3')['package.json']!);
+  notesIn(course);
+  const file = join(course, 'modules/run/mine.ts');
+  const programWith = (path) =>
+    Buffer.from(`// Zoë's #reference/layers.ts\r\nimport { a } from '#${path}';\r\n`, 'latin1');
+  writeFileSync(file, programWith('reference/layers.ts'));
+  expect(notesIn(course)).toEqual([expect.stringMatching(/updated in modules\/run: mine\.ts$/)]);
+  expect(readFileSync(file)).toEqual(programWith('reference/layers/layers.ts'));
+  expect(notesIn(course)).toEqual([]);
+});
+
+it.each([
+  ["from '#labs/gates/stage.ts'", "from '#labs/harness/gates/stage.ts'"],
+  ["from '#labs/world/steps.ts'", "from '#labs/harness/checks/steps.ts'"],
+  ["from '#labs/world/world.ts'", "from '#labs/harness/gossip-world/world.ts'"],
+  ['import("#reference/discovery/service.ts")', 'import("#reference/host/mdns/service.ts")'],
+  ["import '#reference/discovery/table.ts'", "import '#reference/layers/discovery/table.ts'"],
+  [
+    "from\n  'murmuration-kit/lab/reference/swarm/swarm.ts'",
+    "from\n  'murmuration-kit/lab/reference/layers/swarm/swarm.ts'",
+  ],
+])('%s is an old import', (old, current) => {
+  expect(withCurrentImports(ROOT, old)).toBe(current);
+});
+
+it.each([
+  "from '#reference/swarm/certificate.ts'",
+  "from '#reference/gossip/mistyped.ts'",
+  "from './reference/layers.ts'",
+  "console.log('#reference/layers.ts')",
+])('%s stays', (text) => {
+  expect(withCurrentImports(ROOT, text)).toBe(text);
 });
 
 it('a clone has them', () => {

@@ -22,7 +22,7 @@ import { referenceLayers } from '#reference/layers/layers.ts';
 import { refused } from '#contracts/outcome.ts';
 import type { Node, NodeEvent } from '#contracts/node.ts';
 import { create } from '#reference/layers/mailbox/mailbox.ts';
-import { methodNamed, methods } from '#reference/operations/methods.ts';
+import { isMethod, methods } from '#reference/operations/methods.ts';
 import { countBeats } from '#test/support/beats.ts';
 import { cleanUp, inProcess, temporary, until, within } from '#test/support/command.ts';
 
@@ -709,6 +709,6 @@ describe('changes', () => {
       expect.arrayContaining(['ledger.pay', 'ledger.import', 'network.dial', 'network.fault']),
     );
     expect(changing).not.toContain('ledger.balance');
-    expect(['nope', '__proto__'].map(methodNamed)).toEqual([undefined, undefined]);
+    expect(['nope', '__proto__'].filter(isMethod)).toEqual([]);
   });
 });

@@ -317,7 +317,7 @@ describe('what an operator asks', () => {
       await run(cluster, 3_000);
     }
     const grant = () =>
-      asked(cluster, 1, 'consensus.propose', {
+      asked(cluster, 1, 'council.propose', {
         kind: 'grant',
         accounts: [cluster.places[0]!.did],
         baseline: '2',
@@ -327,7 +327,7 @@ describe('what an operator asks', () => {
     expect(await grant()).toMatchObject({ ok: false, status: 'votes_split' });
     const { open, undecidable } = nodeOf(cluster.places[1]).council.view();
     expect([open.length, undecidable]).toEqual([stewards - 1, false]);
-    expect((await asked(cluster, 1, 'consensus.vote', { id: open[0]!.record.id })).ok).toBe(true);
+    expect((await asked(cluster, 1, 'council.vote', { id: open[0]!.record.id })).ok).toBe(true);
     expect(await runUntil(cluster, settled(cluster, 2))).toBeDefined();
     expect(await grant()).toMatchObject({ ok: true, value: { voted: true } });
     expect(await grant()).toMatchObject({ status: 'already_proposed' });
@@ -337,14 +337,14 @@ describe('what an operator asks', () => {
     const cluster = await startCluster('asked', 5, { stewards: 4 });
     await run(cluster, 1_000);
     const refusals = [
-      await asked(cluster, 4, 'consensus.propose', { kind: 'checkpoint' }),
-      await asked(cluster, 0, 'consensus.propose', { kind: 'checkpoint' }),
-      await asked(cluster, 0, 'consensus.propose', {
+      await asked(cluster, 4, 'council.propose', { kind: 'checkpoint' }),
+      await asked(cluster, 0, 'council.propose', { kind: 'checkpoint' }),
+      await asked(cluster, 0, 'council.propose', {
         kind: 'stewards',
         stewards: [cluster.places[0]!.did],
         quorum: 2,
       }),
-      await asked(cluster, 0, 'consensus.vote', { id: 'ab' }),
+      await asked(cluster, 0, 'council.vote', { id: 'ab' }),
     ];
     expect(refusals.map((each) => !each.ok && each.status)).toEqual([
       'nothing_new',
@@ -354,7 +354,7 @@ describe('what an operator asks', () => {
     ]);
     cluster.pay(0, 4, 10n);
     await runUntil(cluster, () => allAgree(cluster) && cluster.acknowledged.size === 1);
-    expect(await asked(cluster, 4, 'consensus.propose', { kind: 'checkpoint' })).toMatchObject({
+    expect(await asked(cluster, 4, 'council.propose', { kind: 'checkpoint' })).toMatchObject({
       status: 'not_a_steward',
     });
     const grant = {
@@ -367,7 +367,7 @@ describe('what an operator asks', () => {
     expect(
       await nodeOf(cluster.places[0]).council.propose({ kind: 'grant', grants: [grant] }),
     ).toMatchObject({ status: 'decision_invalid' });
-    expect((await asked(cluster, 1, 'consensus.propose', { kind: 'checkpoint' })).ok).toBe(true);
+    expect((await asked(cluster, 1, 'council.propose', { kind: 'checkpoint' })).ok).toBe(true);
     await runUntil(cluster, settled(cluster, 1));
     const dispute = nodeOf(cluster.places[4]).history(TOPIC, cluster.places[4]!.did)[0]!.record.id;
     void nodeOf(cluster.places[4]).dispute(TOPIC, dispute, 'too little');
@@ -375,7 +375,7 @@ describe('what an operator asks', () => {
       cluster.places.every((place) => nodeOf(place).disputes(TOPIC).length === 1),
     );
     const filed = nodeOf(cluster.places[0]).disputes(TOPIC)[0]!.dispute.id;
-    const ruled = await asked(cluster, 0, 'consensus.propose', {
+    const ruled = await asked(cluster, 0, 'council.propose', {
       kind: 'ruling',
       dispute: filed,
       from: cluster.places[0]!.did,
@@ -387,13 +387,13 @@ describe('what an operator asks', () => {
     await run(cluster, 3_000);
     const { id } = ruled.ok ? (ruled.value as { readonly id: string }) : { id: '' };
     for (const index of [1, 2])
-      expect((await asked(cluster, index, 'consensus.vote', { id })).ok).toBe(true);
+      expect((await asked(cluster, index, 'council.vote', { id })).ok).toBe(true);
     await runUntil(cluster, settled(cluster, 2));
     expect(cluster.places[3]!.balances(TOPIC).get(cluster.places[0]!.did)).toBe(-15n);
     expect(nodeOf(cluster.places[3]).disputes(TOPIC)[0]?.dispute.state).toBe('ruled');
     for (const place of cluster.places) expect(problemsOf(place)).toEqual([]);
 
-    const file = await asked(cluster, 4, 'consensus.export');
+    const file = await asked(cluster, 4, 'council.export');
     const bytes = (value: unknown) => new TextEncoder().encode(JSON.stringify(value));
     const chain = (file.ok ? file.value : null) as unknown as CertificateFile;
     expect(verifyCertificates(referenceLayers, cluster.cooperative, bytes(chain))).toMatchObject({
@@ -413,6 +413,6 @@ describe('what an operator asks', () => {
         status,
       });
     }
-    expect((await asked(cluster, 0, 'consensus.status')).ok).toBe(true);
+    expect((await asked(cluster, 0, 'council.status')).ok).toBe(true);
   });
 });

@@ -123,7 +123,7 @@ describe('a replaced key', () => {
     expect(list.payments.filter(({ paid }) => paid !== null)).toEqual([list.payments[0]]);
     expect(balances.mock.calls.length).toBeLessThan(5);
     balances.mockRestore();
-    expect(await ask('ledger.transfer', { to: old.did, amount: '1' })).toMatchObject({
+    expect(await ask('ledger.pay', { to: old.did, amount: '1' })).toMatchObject({
       status: 'person_replaced',
       reason: expect.stringContaining(`${newName} goes on as ${by.did}`),
     });

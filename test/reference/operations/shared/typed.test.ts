@@ -151,7 +151,7 @@ describe('a payment', () => {
     await say('history', 'all');
     expect(told).toHaveBeenCalledWith(expect.stringContaining('For the member, type "All"'));
     told.mockRestore();
-    expect(await say('history', 'to')).toEqual(refusal(64, 'usage', /If it is a name, type "To"/));
+    expect(await say('history', 'to')).toEqual(refusal(64, 'usage', /"to" needs a value/));
     expect((await say('history', 'To')).out).toMatch(/^to, hours: 1 entry/);
   });
 

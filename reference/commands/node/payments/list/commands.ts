@@ -13,7 +13,6 @@ import type { Home } from '#reference/daemon/home/home.ts';
 import { keyWarningLines } from '#reference/operations/credit/advice.ts';
 import type { ResultOf } from '#reference/operations/methods.ts';
 import { BATCH_PAYMENTS_MAX } from '#reference/operations/shared/limits.ts';
-import { newer } from '#reference/operations/shared/newer.ts';
 import { toldTo } from '#reference/operations/shared/phrases.ts';
 import { unitText } from '#reference/operations/shared/units.ts';
 import { EXIT, exitOf } from '#reference/terminal/exit.ts';
@@ -103,7 +102,7 @@ const createCheck = (
       ...(settled.has(index) && { settled: settled.get(index)! }),
     }));
     const params = { payments: lines, days, columns: [...columns], title };
-    const checked = newer(await node.ask('ledger.pay.check', params));
+    const checked = await node.ask('ledger.pay.check', params);
     const answer = others;
     others = undefined;
     if (!answer || !checked.ok || checked.value.doubts.length === 0) return checked;
@@ -160,7 +159,7 @@ const payAll = async (
   while (due.length > 0) {
     if (interrupt.aborted) return refused('stopped', soFar());
     const payments = due.slice(0, BATCH_PAYMENTS_MAX);
-    const batch = newer(await node.ask('ledger.pay.list', { payments, ...(isOnce && { signed }) }));
+    const batch = await node.ask('ledger.pay.list', { payments, ...(isOnce && { signed }) });
     if (!batch.ok) return refused(batch.status, `${batch.reason}. ${soFar()}`);
     const { refusal, ids: made } = batch.value;
     ids.push(...made);

@@ -115,14 +115,19 @@ test('with a student who joins later, version 1 has to the letter what a9b2fc60 
   ]);
 });
 
-test.each([1, 2])(
-  'the seed of version %i makes its exam again in a new folder',
-  async (version) => {
-    const { schema, seed, labs, sheets } = JSON.parse(sampleOf(version));
-    await make(`out seed ${seed} labs ${labs} variants 1`);
-    expect(recordIn('out')).toMatchObject({ schema, sheets: [{ code: sheets[0].code }] });
-  },
-);
+test('the seed makes its exam again in a new folder', async () => {
+  const { schema, seed, labs, sheets } = JSON.parse(sampleOf(2));
+  await make(`out seed ${seed} labs ${labs} variants 1`);
+  expect(recordIn('out')).toMatchObject({ schema, sheets: [{ code: sheets[0].code }] });
+});
+
+test('the seed of version 1 needs its exam.json, and that exam gets no further lab', async () => {
+  const typed = `out seed ${JSON.parse(sampleOf(1)).seed}`;
+  await expect(make(typed)).rejects.toThrow('copy its exam.json into OUT');
+  write(here, 'out/exam.json', sampleOf(1));
+  expect(await make(typed)).toContain('learned by heart');
+  await expect(make('out labs 16')).rejects.toThrow('had no questions on lab 16');
+});
 
 test('no run replaces the key of an earlier exam', async () => {
   await make('out');
@@ -141,7 +146,6 @@ test('no run replaces the key of an earlier exam', async () => {
 
 test.each([
   ['out labs 02', 'lab 02 has no questions for paper'],
-  [`out labs 16 seed ${'0'.repeat(32)}`, 'had no questions on lab 16'],
   ['out variants 0', 'from 1 to 500'],
   ['out variants 499 list students.csv', 'needs 501'],
   [`out seed ${CLASS.seed}`, 'students have this one'],
@@ -180,24 +184,23 @@ const PAPER_INCHES = [
   { paperWidth: 8.5, paperHeight: 11 },
 ];
 
-// The second seed is one of version 1.
 test.skipIf(browserMissing).each([
-  ['05,07,08,09,12,15,16,17,18', 'b', 10, 18],
-  ['05,07,15', 'c'.repeat(32), 4, 6],
+  ['05,07,08,09,12,15,16,17,18', 2, 10, 18],
+  ['05,07,15', 1, 4, 6],
 ])(
-  'labs %s print with a page for each lab, on A4 and Letter',
-  async (labs, seed, pages, questions) => {
+  'labs %s of version %i print with a page for each lab, on A4 and Letter',
+  async (labs, version, pages, questions) => {
+    const seed = version === 1 ? 'c'.repeat(32) : 'b';
+    const record = {
+      schema: `murmuration/exam/${version}`,
+      seed,
+      labs: labs.split(','),
+      sheets: [],
+    };
+    write(here, 'out/exam.json', JSON.stringify(record, undefined, 2));
     const name = `</script><i>*Zoë* ${'long '.repeat(40)}name`;
     write(here, 'students.csv', `name\n${name}\nben\n`);
-    const words = [
-      join(here, 'out'),
-      'labs',
-      labs,
-      'seed',
-      seed,
-      'list',
-      join(here, 'students.csv'),
-    ];
+    const words = [join(here, 'out'), 'list', join(here, 'students.csv')];
     execFileSync('npm', ['run', 'grade', 'exam', ...words], { cwd: ROOT });
     const address = (file: string) => pathToFileURL(join(here, 'out', file)).href;
     const page = await openPage(address('sheets.html'), { offline: true });
