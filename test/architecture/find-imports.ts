@@ -65,15 +65,13 @@ const pathNamed = (name: string): string | undefined => {
   }
 };
 
-/** Where a relative path or a name leads. A teacher's lab may use the old path of a file that has moved. */
+/** Where a relative path or a name leads. */
 const pathOf = (file: string, spelled: string): string | undefined => {
   // The library's names lead to `dist/`, which exists only in the package.
   if (!spelled.startsWith('.'))
     return pathNamed(spelled.replace(/^murmuration-kit\/(\w+)$/, '#reference/library/$1.ts'));
   const path = posix.join(file, '..', spelled);
-  return (
-    [path, path.replace(/\.js$/, '.ts')].find((each) => FILES.has(each)) ?? pathNamed(`#${path}`)
-  );
+  return [path, path.replace(/\.js$/, '.ts')].find((each) => FILES.has(each));
 };
 
 /** What is not the name of a package: a path, a name of the kit, a URL, or a way out of a package. */

@@ -48,24 +48,26 @@ const upgrade = async (council: string) => {
   return { stewards, proposal };
 };
 
-const expectCertified = async (stewards: readonly Member[], id: string): Promise<void> => {
+/** Waits until all have accepted number 2. Gives what each has then, and who is blamed. */
+const outcomeAt = async (stewards: readonly Member[]) => {
   await councilsAgree(stewards, ({ accepted }) => accepted === 2);
-  for (const steward of stewards) {
-    const status = { certified: 2, last: { id }, broken: null, evidence: [] };
-    expect(await councilOf(steward)).toMatchObject(status);
-  }
-  expect(await blameBy(stewards)).toEqual([]);
+  return { statuses: await Promise.all(stewards.map(councilOf)), blame: await blameBy(stewards) };
 };
+
+const certifiedOnce = (stewards: readonly Member[], id: string) => ({
+  statuses: stewards.map(() => ({ certified: 2, last: { id }, broken: null, evidence: [] })),
+  blame: [],
+});
 
 it('a half-finished vote is finished by a third steward', async () => {
   const { stewards, proposal } = await upgrade('half-finished');
   await vote(stewards[2]!, proposal);
-  await expectCertified(stewards, proposal);
+  expect(await outcomeAt(stewards)).toMatchObject(certifiedOnce(stewards, proposal));
 });
 
 it('a certificate that only one steward has reaches the others', async () => {
   const { stewards, proposal } = await upgrade('certified-unseen');
-  await expectCertified(stewards, proposal);
+  expect(await outcomeAt(stewards)).toMatchObject(certifiedOnce(stewards, proposal));
 });
 
 it.each(['split', 'split-unseen', 'split-in-three'])(
@@ -85,6 +87,6 @@ it.each(['split', 'split-unseen', 'split-in-three'])(
     await councilsAgree(stewards, ({ ordering }) => ordering.reopenedBy.length === others.length);
     expect(await councilOf(anna)).toMatchObject({ undecidable: true, certified: 1 });
     await ask(anna, 'council reopen anyway');
-    await expectCertified(stewards, proposal);
+    expect(await outcomeAt(stewards)).toMatchObject(certifiedOnce(stewards, proposal));
   },
 );

@@ -2,7 +2,7 @@
  * A variant is a slow test that repeats the wiring of another one with other data: another lab, mutant or
  * seed. `npm run test:system` and `.ci/run full` run all of them. Without that word, `.ci/run` counts them as skipped.
  */
-import { describe, it, TestRunner } from 'vitest';
+import { it, TestRunner } from 'vitest';
 
 /** The options of a test or a suite that is a variant. */
 export const VARIANT = { tags: ['variant'] };
@@ -17,19 +17,13 @@ type Sample<Row> = (row: Row, index: number, rows: readonly Row[]) => boolean;
 
 const isFirst: Sample<unknown> = (_row, index) => index === 0;
 
-const sampled =
-  (runner: typeof it | typeof describe) =>
+/** Works like `it.each`, but rows outside of the sample are variants. By default, the sample is the first row. */
+export const itSampled =
   <Row>(rows: readonly Row[], isInSample: Sample<Row> = isFirst) =>
   (name: string, body: (...row) => unknown): void => {
     if (rows.length > 0 && !rows.some(isInSample))
       throw new Error(`The sample of "${name}" is empty.`);
     for (const [index, row] of rows.entries()) {
-      runner.each([row])(name, variantUnless(isInSample(row, index, rows)), body);
+      it.each([row])(name, variantUnless(isInSample(row, index, rows)), body);
     }
   };
-
-/** Works like `it.each`, but rows outside of the sample are variants. By default, the sample is the first row. */
-export const itSampled = sampled(it);
-
-/** Works like `describe.each`, with a sample as in `itSampled`. */
-export const describeSampled = sampled(describe);

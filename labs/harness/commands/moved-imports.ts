@@ -26,7 +26,7 @@ const MOVES: readonly (readonly [old: string, current: string])[] = [
   ['reference/', 'reference/operations/'],
 ];
 
-/** The path in an import of the kit, such as `reference/gossip/gossip.ts` after `from '#`. */
+/** The path in an import of the kit: what follows `from '#`, or the package's name. */
 const IMPORTED_PATH =
   /(?<=\b(?:from|import)[\s(]{0,80}['"](?:#|murmuration-kit\/lab\/))(?:labs|reference)\/[\w./-]+/g;
 

@@ -90,7 +90,7 @@ it('explains every state of a proposal', () => {
 });
 
 it('has every mode of voting', () => {
-  expect(namesUnder('versions', 'Direct votes')).toEqual(VOTING_MODES);
+  expect(namesUnder('ordering', 'Direct votes')).toEqual(VOTING_MODES);
 });
 
 it('has the steps of a replacement in their order', () => {

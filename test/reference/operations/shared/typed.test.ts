@@ -132,11 +132,10 @@ describe('a payment', () => {
     expect((await pay(dana.slice(0, 20), '7', '€')).out).toContain('7 eur');
   });
 
-  it('has any text as memo, also one that is a newer word', async () => {
-    for (const memo of ['dry', 'from', 'anyway']) {
-      expect((await pay('ben', '1', 'memo', memo)).code).toBe(0);
-      expect((await inProcess('history', 'data', home)).out).toContain(memo);
-    }
+  it('needs a memo that is no option', async () => {
+    expect(await pay('ben', '1', 'memo', 'dry')).toEqual(
+      refusal(64, 'usage', /"dry" is an option/),
+    );
     expect(await pay('ben', '1', 'memo')).toEqual(
       refusal(64, 'usage', /"memo" needs a value \(TEXT\)/),
     );
