@@ -4,6 +4,7 @@
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { fitted } from '#reference/terminal/fitted.ts';
 import { copyFiles } from '../context/folder.ts';
 import { shown, type Places } from '../context/places.ts';
 import { updateImports } from './moved-imports.ts';
@@ -41,11 +42,11 @@ export const addPrograms = (places: Places, note: (line: string) => void): void 
   const folder = shown(places, to);
   try {
     copyFiles(from, to, missing);
-    note(
+    const news =
       there.length === 0
         ? `${folder} created with the example programs of the chapters, for you to run and change`
-        : `added to ${folder}: ${missing.join(', ')}`,
-    );
+        : `added to ${folder}: ${missing.join(', ')}`;
+    for (const line of fitted([news])) note(line);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     // EEXIST means that another command has just added the programs.

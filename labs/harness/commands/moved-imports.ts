@@ -6,6 +6,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf } from '#contracts/faults.ts';
 import { writeOutput, type OutputKind } from '#reference/host/output-file.ts';
+import { fitted } from '#reference/terminal/fitted.ts';
 import { filesIn } from '../context/folder.ts';
 import { shown, type Places } from '../context/places.ts';
 
@@ -64,7 +65,6 @@ export const updateImports = (
   }
   if (updated.length === 0) return;
   const where = shown(places, folder);
-  note(
-    `files of the kit have moved, so their imports were updated in ${where}: ${updated.join(', ')}`,
-  );
+  const news = `files of the kit have moved, so their imports were updated in ${where}`;
+  for (const line of fitted([`${news}: ${updated.join(', ')}`])) note(line);
 };
