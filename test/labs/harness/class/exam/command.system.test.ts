@@ -185,22 +185,22 @@ const PAPER_INCHES = [
 ];
 
 test.skipIf(browserMissing).each([
-  ['05,07,08,09,12,15,16,17,18', 2, 10, 18],
-  ['05,07,15', 1, 4, 6],
+  [2, 10, 18],
+  [1, 6, 12],
 ])(
-  'labs %s of version %i print with a page for each lab, on A4 and Letter',
-  async (labs, version, pages, questions) => {
-    const seed = version === 1 ? 'c'.repeat(32) : 'b';
-    const record = {
-      schema: `murmuration/exam/${version}`,
-      seed,
-      labs: labs.split(','),
-      sheets: [],
-    };
-    write(here, 'out/exam.json', JSON.stringify(record, undefined, 2));
+  'version %i prints with a page for each lab, on A4 and Letter',
+  async (version, pages, questions) => {
     const name = `</script><i>*Zoë* ${'long '.repeat(40)}name`;
     write(here, 'students.csv', `name\n${name}\nben\n`);
     const words = [join(here, 'out'), 'list', join(here, 'students.csv')];
+    if (version === 2) {
+      words.push('labs', '05,07,08,09,12,15,16,17,18', 'seed', 'b');
+    } else {
+      // Only a stored record gives version 1.
+      const record = JSON.parse(sampleOf(1));
+      const sheets = [{ ...record.sheets[0], name, student: name }];
+      write(here, 'out/exam.json', JSON.stringify({ ...record, sheets }, undefined, 2));
+    }
     execFileSync('npm', ['run', 'grade', 'exam', ...words], { cwd: ROOT });
     const address = (file: string) => pathToFileURL(join(here, 'out', file)).href;
     const page = await openPage(address('sheets.html'), { offline: true });
