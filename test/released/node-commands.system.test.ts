@@ -128,7 +128,7 @@ pay from FRESH/dated.csv as-paid 2
 pay from FRESH/dated.csv as-new all
 sync timeout 20
 compare
-compare ENTRY
+compare entry ENTRY
 passphrase
 invite address 127.0.0.1:7001 file FRESH/invitation.txt
 join FRESH/invitation.txt name dora data FRESH/invited

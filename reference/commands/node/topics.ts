@@ -46,12 +46,10 @@ export const printTopics = (held: ResultOf<'gossip.topics'>): readonly string[] 
   ).filter(
     (column) => !['waiting', 'forked'].includes(column) || rows.some((row) => row[column] !== 0),
   );
-  return [
-    ...table(
-      columns,
-      rows.map((row) => columns.map((column) => row[column])),
-    ),
-  ];
+  return table(
+    columns,
+    rows.map((row) => columns.map((column) => row[column])),
+  );
 };
 
 const printInvitations = (invited: ResultOf<'gossip.invitations'>): readonly string[] =>

@@ -42,15 +42,16 @@ export interface Home {
   readonly onLoss?: (loss: Loss | undefined, isNamed: boolean) => void;
 }
 
-/** The directory asked for, or that of MURMURATION_DATA, or `.murmuration`: as it was typed. */
-const directoryNamed = (asked: string | undefined): string =>
-  typedPath(asked ?? (process.env['MURMURATION_DATA'] || '.murmuration'));
-
-/** The home in that directory. A relative path starts at the working directory. */
+/**
+ * The home in the directory asked for, or in that of MURMURATION_DATA, or in `.murmuration`. A relative path starts at
+ * the working directory.
+ */
 export const homeAt = (asked: string | undefined): Home => {
   // An empty path would resolve to the working directory.
   if (asked === '') throw new Fault('usage', 'data: expected a directory, got an empty text');
-  const directory = resolve(directoryNamed(asked));
+  const directory = resolve(
+    typedPath(asked ?? (process.env['MURMURATION_DATA'] || '.murmuration')),
+  );
   return {
     directory,
     keyPath: join(directory, 'key.json'),

@@ -109,7 +109,7 @@ const verifyFile = async (home: Home, args: ParsedArgs): Promise<number> => {
   return show(verifyCertificates(referenceLayers, network, bytes), args, printProven);
 };
 
-const anyway = { summary: 'accepts the risk that the refusal names' } as const;
+const anyway = { summary: 'accepts the risk that the refusal names' };
 const quorum = { value: 'N', summary: 'how many must agree (default: all)' };
 
 export const council = choice({

@@ -48,7 +48,7 @@ const inRunningNode = async (
     const dialled = await callNode(control, 'network.dial', { address });
     if (!dialled.ok) return dialled;
   }
-  return await callUntil(timeoutMs, (params) => callNode(control, 'network.sync', params));
+  return callUntil(timeoutMs, (params) => callNode(control, 'network.sync', params));
 };
 
 /** Runs a node for one sync. Resolves to undefined if a signal has ended the node first. */

@@ -52,7 +52,7 @@ export const balances = subcommand({
     }
     const all = await askInEach(balancesIn, typed);
     if (!all.ok) return show(all, args);
-    const rows = all.value.flatMap(({ accounts, idle, ...unit }: Balances) =>
+    const rows = all.value.flatMap(({ accounts, idle, ...unit }) =>
       [...accounts, ...idle].map(({ name, balance, limit, did }) => [
         name,
         { amount: balance },
