@@ -37,7 +37,7 @@ export const shortfallText = (shortfall: Shortfall, isSteward: boolean): string 
 const UNMOVED_SHOWN_MAX = 20;
 
 /** Returns the advice for each replaced key: a line for each unmoved payment, and then what to do. */
-export const unmovedLines = (all: readonly UnmovedView[]): readonly string[] =>
+export const unmovedLines = (all: readonly UnmovedView[] = []): readonly string[] =>
   [...new Set(all.map(({ did }) => did))].flatMap((key) => {
     const payments = all.filter(({ did }) => did === key);
     const { name, command, isSteward } = payments.find((each) => each.command) ?? payments[0]!;
