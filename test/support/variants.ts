@@ -24,6 +24,7 @@ export const itSampled =
     if (rows.length > 0 && !rows.some(isInSample))
       throw new Error(`The sample of "${name}" is empty.`);
     for (const [index, row] of rows.entries()) {
+      // oxlint-disable-next-line vitest/expect-expect, vitest/valid-title -- The caller gives the title and the assertions.
       it.each([row])(name, variantUnless(isInSample(row, index, rows)), body);
     }
   };
