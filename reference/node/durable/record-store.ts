@@ -13,6 +13,7 @@
  *   point, point/NUMBER       state that was computed from the older records, for a quick start (resume-point.ts)
  *   council/accepted          how many certificates this node accepted
  *   council/timer             when the current timeout of ordering began (../steward/automatic-ordering.ts)
+ *   council/turn              when a steward's node began to wait for its turn (../steward/automatic-votes.ts)
  *   recovery/witnesses        the peers that a restored node does not believe (../authoring/witnesses.ts)
  *   confirmed/TOPIC           the newest own records that a peer is known to have (../delivery/confirmations.ts)
  *   tag/ID                    the tags of an own payment (../authoring/tags.ts)

@@ -23,6 +23,7 @@ import type { Ledgers } from '../currencies/ledgers.ts';
 import type { Covering } from './covering.ts';
 import { createLoop, type Look, type Loop } from './loop.ts';
 import type { Signing } from './signing.ts';
+import { createTimer, type TimerOptions } from './timer.ts';
 import { notFollowed, type Checks } from './validity.ts';
 
 /** The pause before a direct vote, in which a second proposal by the same steward may arrive. */
@@ -30,9 +31,9 @@ const PAUSE_MS = 1_000;
 /** The longest turn with ordering, where turns serve only to avoid duplicate proposals. */
 const ORDERED_TURN_MS = 500;
 
-export interface AutomaticVotesOptions {
+export interface AutomaticVotesOptions extends TimerOptions {
   readonly council: CouncilLayer;
-  readonly host: Pick<Host, 'after' | 'monotonic' | 'log'>;
+  readonly host: Pick<Host, 'after' | 'now' | 'monotonic' | 'log' | 'store'>;
   readonly settings: CouncilSettings;
   readonly ledger: Pick<Ledgers, 'carriedBy' | 'isFollowed'>;
   readonly commandLines: CommandLines;
@@ -61,8 +62,8 @@ export const createAutomaticVotes = (options: AutomaticVotesOptions): AutomaticV
   let seen = new Map<RecordId, number>();
   /** The next certificate number, and the time since which it has been the next one. */
   let current = { number: 0, at: 0 };
-  /** The next certificate number, and the time since which this node has had something to propose for it. */
-  let idle = { number: 0, at: 0 };
+  /** How long this node has had something to propose for a certificate number. */
+  const waitedMs = createTimer('council/turn', options);
 
   const isDirect = (): boolean => ordering.mode() === 'direct';
 
@@ -191,10 +192,8 @@ export const createAutomaticVotes = (options: AutomaticVotesOptions): AutomaticV
     const decision = options.due();
     if (!decision || isOpenWithDispute(decision)) return undefined;
     if (!isDirect() && isProposed(decision) && !options.wouldReveal(decision)) return undefined;
-    const { number } = chain.next;
-    if (idle.number !== number) idle = { number, at: host.monotonic() };
     const turnMs = Math.min(settings.councilTurnMs, isDirect() ? Infinity : ORDERED_TURN_MS);
-    const waitMs = idle.at + council.turnOf(self) * turnMs - host.monotonic();
+    const waitMs = council.turnOf(self) * turnMs - waitedMs(String(chain.next.number));
     return waitMs > 0 ? waitMs : options.proposeDue();
   };
 

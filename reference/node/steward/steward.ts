@@ -9,6 +9,7 @@
  *   automatic-votes.ts     votes for checkpoints, and proposes the decisions that result from a notice
  *   automatic-ordering.ts  takes part in the consensus rounds that choose among approved decisions
  *   loop.ts                decides when the two automatic parts look for work
+ *   timer.ts               measures their waits across restarts
  *   outcome.ts             lets the vote that completes a quorum wait a moment for its certificate
  *   founding.ts            proposes the spelling of the founding names, on the founder's node
  */
@@ -148,6 +149,7 @@ export const createSteward = (options: StewardOptions): Steward => {
     vote: signing.vote,
     due,
     proposeDue,
+    write,
   });
   const { sign } = signing;
   const loops = [
