@@ -130,11 +130,11 @@ export const settingsSchema = z.strictObject({
     reason:
       "1: a steward's node votes for correct checkpoints, and takes the steps after a notice, by itself. 0: only a person does.",
   }),
-  councilTurnMs: number('ms', 10_000, 100, 3_600_000, {
+  councilTurnMs: number('ms', 500, 100, 3_600_000, {
     reason:
-      "Time that one steward's proposal has to get direct votes before it is the next steward's turn.",
-    tooLow: 'Votes are split on slow links.',
-    tooHigh: 'An offline steward delays each certificate.',
+      "Time that one steward's node has to propose an automatic step before it is the next steward's turn.",
+    tooLow: 'Several nodes propose the same step.',
+    tooHigh: 'An offline steward delays the step.',
   }),
 });
 

@@ -302,7 +302,7 @@ export interface CouncilView {
       }
     | undefined;
   readonly next: Council['next'];
-  /** The steward whose proposal gets automatic votes first. Each further steward's proposal waits one turn longer. */
+  /** The steward whose node is the first to propose what results from a notice. Each further one waits a turn longer. */
   readonly onTurn: Did | undefined;
   readonly open: readonly OpenProposal[];
   /** This steward's recent proposals that will not be certified. */
@@ -313,11 +313,6 @@ export interface CouncilView {
   readonly withdrawn: readonly PassedOver[];
   /** Open checkpoints that a newer checkpoint covers. Nodes skip them, but a person can still vote for one. */
   readonly covered: readonly ProposalView[];
-  /**
-   * Proposals that were made under ordering, before the stewards began to vote directly (without ordering). They keep
-   * their approvals, but get no more while the stewards vote directly.
-   */
-  readonly suspended: readonly ProposalView[];
   /** The id of the newest open proposal that this steward has voted for. */
   readonly voted: RecordId | undefined;
   /**
@@ -342,20 +337,18 @@ export interface NodeCouncil {
    */
   checkpoint(decided: readonly RecordId[]): Outcome<Checkpoint, ProposeStatus>;
   /**
-   * Proposes a decision, and resolves with the id to vote for. Under ordering, that is the id of an equal open proposal
+   * Proposes a decision, and resolves with the id to vote for. With several stewards, that is the id of an equal open proposal
    * if there is one.
    */
   propose(decision: Decision): Promise<Outcome<RecordId, ProposeStatus | HomeStatus>>;
   /**
-   * Votes for an open proposal: signs an approval, or the binding vote if the stewards vote directly. If an approval
+   * Votes for an open proposal: signs an approval, or the binding vote of a sole steward. If an approval
    * completes the quorum, the call waits a few seconds for the certificate. If a change of stewards has ended an equal
    * proposal of this steward, an approval renews that proposal.
    */
   vote(proposal: RecordId): Promise<Outcome<RecordId, VoteStatus | HomeStatus>>;
   /** Withdraws a proposal of this steward. Only a quorum of nodes that lack the withdrawal can still certify it. */
   withdraw(proposal: RecordId): Promise<Outcome<RecordId, WithdrawStatus | HomeStatus>>;
-  /** The stewards whose nodes may run an earlier version, which does not show this open decision. */
-  hiddenFrom(decision: Decision): readonly Did[];
   /** The open proposals that replace a key in a decision's list of stewards. Empty for other kinds of decision. */
   openReplacements(decision: Decision): readonly OpenReplacement[];
   /**

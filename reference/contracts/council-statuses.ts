@@ -18,10 +18,7 @@ export const PROPOSE_STATUSES = [
    */
   'council_unheard',
   'already_proposed',
-  /**
-   * The stewards vote directly (without `ordering.ts`), and this one has already voted for another proposal with this
-   * number.
-   */
+  /** A sole steward has already voted for another proposal with this number. */
   'already_voted',
   'decision_invalid',
   /** All entries that this node holds are already settled. */
@@ -86,14 +83,10 @@ export const ABSTENTIONS = [
   'checkpoint_wrong',
   /** The proposal is about an added currency that this node does not follow. Other stewards vote on it. */
   'not_followed',
-  /** The proposal results from a notice (a certified fact) that other stewards voted for. Their nodes vote on it. */
-  'others_vote',
   /** The checkpoint chooses a branch of a fork. A person must decide that. */
   'decides_a_fork',
   /** The proposal is a grant, a ruling or a change of stewards. A person must decide it. */
   'needs_a_person',
-  /** The author also signed a different proposal with this number. */
-  'equivocation',
   /** Automatic votes are turned off. */
   'votes_by_hand',
 ] as const;

@@ -122,21 +122,16 @@ export interface Succession {
    * fit into one notice, the notice has only the first names.
    */
   notice(statement: Statement): Outcome<Ruling, 'decision_invalid'>;
-  /**
-   * The next decision that results from a notice. Without ordering, it is returned only if this steward voted for the
-   * notice, or if fewer than a quorum of the notice's voters are still in office.
-   */
+  /** The next decision that results from a notice. */
   due(): Decision | undefined;
   /**
    * Whether this node may vote for a proposal automatically. That is true in three cases:
    *
-   * - The proposal results from a notice. Without ordering, the condition of `due` applies.
+   * - The proposal results from a notice.
    * - The proposal only sets the spelling of founding names or currencies.
    * - The proposal is a checkpoint of an added currency, and `examine` finds it right.
    */
   isExpected(proposal: ProposalView): boolean;
-  /** The stewards in office who voted for the notice that a decision results from. Their nodes vote automatically. */
-  expectedBy(decision: Decision): readonly Did[];
   /** Whether a fact only sets the spelling of founding names or currencies, and no earlier fact has set it. */
   isRespelling(fact: Fact): boolean;
   /** Whether a ruling is valid without a dispute. That is true for a notice, and for a ruling that results from one. */
@@ -191,9 +186,7 @@ export interface CouncilLayer {
 
   /** Why this node may neither propose nor vote now; undefined if it may. */
   objection(): Refused<CouncilObjection> | undefined;
-  /**
-   * The proposals that a steward can vote for: the agenda of ordering, or in mode `direct` those for the next number.
-   */
+  /** The proposals that a steward can vote for: the agenda of ordering. */
   open(): readonly ProposalView[];
   /**
    * How many turns a steward waits for the next number: 0 for the steward who proposes first, 1 for the next, and so

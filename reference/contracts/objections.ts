@@ -17,7 +17,7 @@
 import { HASH_PATTERN, type RecordId } from './identifiers.ts';
 import type { DisputeBody } from './records.ts';
 
-/** The `reason` of a dispute that a steward's node files only so that a ruling can end it. */
+/** The `reason` of a dispute that exists only so that a ruling can end it. A store can have such disputes. */
 export const NO_OBJECTION = 'carries a decision of the stewards, and objects to nothing';
 /**
  * The prefix of a notice: a decision of the stewards, such as a new name, currency or key, in the form of a ruling. A

@@ -10,8 +10,9 @@
  *    certificate.
  *
  * The records of the first two stages are proposals and votes whose `epoch` holds a _tag_. A real epoch counts the
- * changes of stewards, and never gets as high as a tag. So a node of an earlier version, which has no ordering, stores
- * these records and relays them, but never counts them.
+ * changes of stewards, and never gets as high as a tag, so these records never become part of a certificate.
+ *
+ * A sole steward skips the first two stages.
  */
 import type { Decision, ProposalBody, VoteBody } from './bodies.ts';
 import type { Did, RecordId } from './identifiers.ts';
@@ -19,10 +20,7 @@ import type { SignedRecord } from './records.ts';
 
 /** The kinds of tagged records. The position in this list is part of the protocol. */
 export const STEPS = [
-  /**
-   * The author's node supports ordering. Every other tagged record shows that too. With an index of 1 or more, the node
-   * also supports withdrawals.
-   */
+  /** The author's node supports ordering. It is signed once, because a peer of release 1.2.0 looks for it. */
   'announcement',
   /** A motion (as a proposal) or an approval (as a vote) by a person. It stays valid when the number changes. */
   'by_person',
@@ -65,24 +63,6 @@ export const tagOf = (epoch: number): Tag | undefined => {
   const step = STEPS[Math.floor(epoch / EPOCHS_PER_STEP) - 1];
   return step && { step, index: epoch % EPOCHS_PER_STEP };
 };
-
-/** How the stewards vote on the next number. */
-export const VOTING_MODES = [
-  /** Every steward has announced ordering. */
-  'ordered',
-  /**
-   * Some stewards have not announced ordering. The others use it, and make proposals that a node of an earlier version
-   * can vote for.
-   */
-  'undetermined',
-  /**
-   * A person's approval is the binding vote. Either there is only one steward, or no quorum is possible without a node
-   * of an earlier version.
-   */
-  'direct',
-] as const;
-/** One of `VOTING_MODES`. */
-export type VotingMode = (typeof VOTING_MODES)[number];
 
 /** A record of the council that this steward should sign. */
 export type CouncilDraft =
@@ -131,15 +111,10 @@ export interface Awaited {
 
 /** The state of ordering for the next number. */
 export interface OrderingView {
-  readonly mode: VotingMode;
-  /** The stewards who have not announced ordering. Empty if there is only one steward. */
+  /** Several stewards order their decisions. A sole steward signs them directly. */
+  readonly mode: 'ordered' | 'direct';
+  /** The other stewards of whom this node has no record of ordering. */
   readonly unannounced: readonly Did[];
-  /** The `unannounced` stewards who have proposed or voted, as a node of an earlier version does. */
-  readonly earlier: readonly Did[];
-  /** The stewards who have not announced that their nodes support withdrawals. */
-  readonly withoutWithdrawals: readonly Did[];
-  /** Whether nodes of earlier versions would see the next proposal of this steward. */
-  readonly proposesDirectly: boolean;
   /** The stewards who have used their binding vote for this number. */
   readonly tied: readonly { readonly steward: Did; readonly proposal: RecordId }[];
   /**
@@ -166,7 +141,8 @@ export interface OrderingView {
  * The ordering of one node. It has no clock and no key: it returns the records to sign, and `node/steward/` signs them.
  */
 export interface Ordering {
-  mode(): VotingMode;
+  /** Whether there is only one steward, whose proposal and yes are the binding records. */
+  signsDirectly(): boolean;
   /** The items that can still be certified, the oldest first. Some of them may be invalid at the next number. */
   agenda(): readonly AgendaItem[];
   /** The items that were not certified before the stewards changed. */
@@ -182,24 +158,16 @@ export interface Ordering {
   motionsOf(certificate: RecordId): readonly RecordId[];
   /** Whether a steward has prevoted for a decision, or given it a binding vote. */
   isBeingOrdered(decision: Decision): boolean;
-  /**
-   * The stewards whose nodes may be too old to show a decision, because no binding proposal for the next number has it.
-   */
-  hiddenFrom(decision: Decision): readonly Did[];
 
-  /** The announcement, if this steward has to sign it before anything else. */
-  announcement(): CouncilDraft | undefined;
-  /** Whether a proposal of this steward would be a binding one, which earlier versions can vote for. */
-  proposesDirectly(): boolean;
-  /** Drafts a motion, or a binding proposal if `proposesDirectly` is true. */
+  /** Drafts a motion, or the binding proposal of a sole steward. */
   proposal(decision: Decision, origin: Origin): CouncilDraft;
   /**
    * The motion that this steward signs before it approves a decision in person, if a change of stewards has ended its
    * own proposal of an equal decision. Without this motion, another steward could propose the decision again, collect
    * the approvals and withdraw the proposal.
    */
-  renewal?(decision: Decision): CouncilDraft | undefined;
-  /** Drafts an approval, or the binding vote if the mode is `direct`. */
+  renewal(decision: Decision): CouncilDraft | undefined;
+  /** Drafts an approval, or the binding vote of a sole steward. */
   yes(proposal: RecordId, origin: Origin): CouncilDraft;
   /**
    * Drafts the agreement to reopen the next number as soon as `stewardsNeeded` stewards have agreed. Undefined if it

@@ -35,9 +35,8 @@ export interface CouncilSettings {
   /** With 1, the node votes automatically for checkpoints that it has verified. With 0, people vote. Default: 1. */
   readonly councilVotes: number;
   /**
-   * The length of a turn. The stewards take turns to propose first. In the voting mode `direct`, a proposal waits
-   * `turns * councilTurnMs` for automatic votes, where `turns` is the number of positions by which its author comes
-   * after the steward whose turn it is. Default: 10 000.
+   * The length of a turn. The stewards' nodes take turns to propose what results from a notice, so that usually only one
+   * of them does. Default: 500.
    */
   readonly councilTurnMs: number;
 }

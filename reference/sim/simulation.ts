@@ -368,7 +368,7 @@ const run = async (options: SimulationOptions): Promise<SimulationReport> => {
   tasks.begin('linking', SETTLE_MS);
   for (const { index } of members.current()) await cluster.start(index);
   supervisor.begin();
-  council?.begin(SETTLE_MS);
+  council?.begin();
   await tasks.run(SETTLE_MS);
 
   const faultyMs = await runSafety(world, plan);

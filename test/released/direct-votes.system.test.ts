@@ -20,10 +20,16 @@ import {
 import { markAsOwned, runIn, today } from '#test/support/released-commands.ts';
 import { RELEASED, storedJson } from '#test/support/released.ts';
 import { unpack } from './archive.ts';
-import { expectAnswers, type RecordedHomes } from './home-answers.ts';
+import { expectAnswers, type HomeAnswers, type RecordedHomes } from './home-answers.ts';
 
 const VERSION = 'ca7307d';
 const recorded = storedJson<RecordedHomes>(VERSION, 'direct-votes.json.gz');
+
+/** A steward who has voted directly can now approve another proposal too, so more votes are asked for. */
+const withoutAdvice = (answers: HomeAnswers): HomeAnswers =>
+  JSON.parse(JSON.stringify(answers), (name, value) =>
+    ['waitsFor', 'abstention'].includes(name) ? undefined : value,
+  );
 
 /** Starts each steward alone, compares its store with the record, and then links them all. */
 const upgrade = async (council: string) => {
@@ -35,7 +41,7 @@ const upgrade = async (council: string) => {
   for (const name of readdirSync(homes).sort()) {
     const home = await markAsOwned(join(homes, name));
     const { node, address } = await runIn(today, home);
-    await expectAnswers(home, recorded[`${council}/${name}`]!);
+    await expectAnswers(home, withoutAdvice(recorded[`${council}/${name}`]!));
     stewards.push({ name, home, did: node.did, program: ours });
     addresses.push(address);
   }

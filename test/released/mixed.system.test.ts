@@ -7,6 +7,7 @@ import type { Outcome } from '#contracts/outcome.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { runMethod } from '#reference/operations/methods.ts';
 import { CURRENCY, type NodePlace } from '#reference/sim/cluster.ts';
+import { drawMixture } from '#reference/sim/nemesis/draw.ts';
 import { answerOf, nodeOf, run, runUntil } from '#test/support/clusters.ts';
 import { trade } from '#test/support/lives.ts';
 import { startMixed } from '#test/support/mixed.ts';
@@ -16,7 +17,7 @@ import { underFaults } from './under-faults.ts';
 
 describe('released nodes and new nodes', () => {
   it('hold every law with a crash, a failing disk, a partition and a liar', async () => {
-    expect(await underFaults('mixed 34')).toEqual({
+    expect(await underFaults(drawMixture('mixed 34'))).toEqual({
       verdict: 'held',
       violations: [],
       refusals: [],

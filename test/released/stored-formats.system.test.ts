@@ -106,7 +106,7 @@ it('an earlier backup of version 1, of a directory of the first release, is rest
   expect(await ask(home, 'verify')).toMatchObject({ problems: [] });
 });
 
-it('version 2 of the ordering records has a withdrawal, and announces that nodes honour it', async () => {
+it('version 2 of the ordering records has a withdrawal, and two of three announcements', async () => {
   vi.setSystemTime(new Date('2026-12-30'));
   const home = temporary();
   await ask(home, 'join', join(RELEASED, 'ordering-2-network.json'));
@@ -114,7 +114,7 @@ it('version 2 of the ordering records has a withdrawal, and announces that nodes
   expect(await ask(home, 'council', 'status')).toMatchObject({
     withdrawn: [{ by: 'alice', gist: expect.stringContaining('owe 900.00') }],
     open: [{ gist: expect.stringContaining('owe 90.00') }],
-    ordering: { withoutWithdrawals: ['carol'] },
+    ordering: { unannounced: ['carol'] },
   });
 });
 

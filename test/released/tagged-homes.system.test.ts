@@ -55,7 +55,7 @@ describe(`the proposal that was withdrawn in ${VERSION}`, () => {
       { id: '578616235db4c7f235865c01bb93673b2c5b1eeb64381623fb2468e3bba21852', by: 'alice' },
     ],
     // With version 2 of the ordering records, each steward has announced that it honours withdrawals.
-    ordering: { mode: 'ordered', unannounced: [], withoutWithdrawals: [] },
+    ordering: { mode: 'ordered', unannounced: [] },
     evidence: [],
   };
 

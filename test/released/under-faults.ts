@@ -1,13 +1,12 @@
-/** One simulated run of old and new nodes, with the faults that a seed chooses. */
+/** One simulated run of old and new nodes, with the faults of a plan. */
 import { referenceLayers } from '#reference/layers/layers.ts';
-import { drawMixture } from '#reference/sim/nemesis/draw.ts';
+import type { Plan } from '#reference/sim/nemesis/plan.ts';
 import { simulate } from '#reference/sim/simulation.ts';
 import { mixture } from '#test/support/mixed.ts';
 
 /** Gives the verdict, the broken laws, and what honest nodes refused from each other. */
-export const underFaults = async (seed: string) => {
+export const underFaults = async (plan: Plan) => {
   const { options, refusals, members } = await mixture();
-  const plan = drawMixture(seed);
   const { verdict, violations } = await simulate({
     plan,
     layersOf: () => referenceLayers,

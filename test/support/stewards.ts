@@ -5,7 +5,7 @@ import { referenceLayers } from '#reference/layers/layers.ts';
 import { runMethod, type ResultOf } from '#reference/operations/methods.ts';
 import type { Cluster, ClusterOptions } from '#reference/sim/cluster.ts';
 import { asEarlierVersion } from '#reference/sim/council/direct.ts';
-import { answerOf, nodeOf, run, runUntil, startCluster } from './clusters.ts';
+import { answerOf, nodeOf, run, startCluster } from './clusters.ts';
 
 export const names = ['ann', 'ben', 'cleo', 'dan', 'eve'];
 export const [ann, ben, cleo, dan, eve] = [0, 1, 2, 3, 4] as const;
@@ -66,25 +66,3 @@ export const directWhere =
   (isDirect: (index: number) => boolean): ClusterOptions['layersOf'] =>
   (index) =>
     isDirect(index) ? asEarlierVersion(referenceLayers) : referenceLayers;
-
-/**
- * A cluster of up to five stewards in the mode `direct`, who have voted on a grant. The first one cannot order. Of more
- * than two, the last one cannot either, so that the others are no quorum.
- */
-export const startDirect = async (seed: string, nodes: number, given: Partial<ClusterOptions>) => {
-  const layersOf = directWhere(
-    (index) => index === 0 || (index > 1 && index === given.stewards! - 1),
-  );
-  const cluster = await startCluster(seed, nodes, { layersOf, ...given });
-  await run(cluster, 1_000);
-  const [first, ...others] = cluster.places.slice(0, given.stewards).map(nodeOf);
-  const grants = cluster.cooperative.genesis.grants.slice(0, 1);
-  const proposed = await answerOf(cluster, first!.council.propose({ kind: 'grant', grants }));
-  if (!proposed.ok) throw new Error(proposed.reason);
-  await run(cluster, 1_000);
-  for (const { council } of [first!, ...others]) void council.vote(proposed.value);
-  await runUntil(cluster, () =>
-    cluster.places.every((each) => nodeOf(each).council.view().accepted === 1),
-  );
-  return { cluster };
-};

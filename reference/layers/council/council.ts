@@ -55,13 +55,7 @@ export const create: CreateCouncilLayer = (options) => {
   const certificates: Certified[] = [];
   const faultsMax = (): number => swarm.quorum(chain.office.stewards.length).faultsMax;
   const ordering = createOrdering({ self, content, chain, certified: certificates, faultsMax });
-  const succession = createSuccession({
-    ...options,
-    chain,
-    certificates: accepted,
-    checkpoint,
-    isOrdering: () => ordering.mode() !== 'direct',
-  });
+  const succession = createSuccession({ ...options, chain, certificates: accepted, checkpoint });
   const evidence = (): readonly CouncilEvidence[] =>
     chain.evidence().filter((each) => !ordering.isExcused(each));
 
@@ -178,7 +172,7 @@ export const create: CreateCouncilLayer = (options) => {
     },
     evidence,
     objection,
-    open: () => openOf(chain, ordering),
+    open: () => openOf(ordering),
     turnOf: (steward) => turnsIn(chain).indexOf(steward),
     faultsMax,
     faultOf: (decision) => faultOf(decision, votesMin),

@@ -69,11 +69,8 @@ export interface SettledLedgers {
   readonly genesis: Pick<Genesis, 'currencies' | 'grants'>;
   readonly accepted: readonly Certified[];
   readonly entriesOf: (topic: Topic, account: Did) => readonly OldEntry[];
-  /**
-   * The part of an account's balance that the credit check ignores, because its payers have forks. Earlier versions use
-   * 0.
-   */
-  readonly ignoredOf?: (topic: Topic, account: Did) => bigint;
+  /** The part of an account's balance that the credit check ignores, because its payers have forks. */
+  readonly ignoredOf: (topic: Topic, account: Did) => bigint;
   /** The maximum number of heads of a checkpoint. A checkpoint with this many may have left out some chains. */
   readonly headsMax: number;
 }
@@ -129,10 +126,10 @@ const leaseAfter = (
       cap: Number(given) + Math.max(0, ...worth.map(({ cap }) => cap)),
     };
   };
-  // All versions must agree on whether there is a grant, because it ends the replacement. So this test leaves out the
-  // ignored amount.
+  // All nodes must agree on whether there is a grant, because it ends the replacement. So this test leaves out the
+  // ignored amount, which depends on the forks that a node has seen.
   if (termsWith(0n).baseline <= 0) return undefined;
-  const { baseline, cap } = termsWith(ignoredOf?.(ledgerTopic(currency), replaces) ?? 0n);
+  const { baseline, cap } = termsWith(ignoredOf(ledgerTopic(currency), replaces));
   const ends = leases.map(({ untilSequence }) =>
     untilSequence === Number.MAX_SAFE_INTEGER ? untilSequence : untilSequence - next + 1,
   );

@@ -15,10 +15,10 @@ import {
   type Replacement,
 } from '#contracts/certificates.ts';
 import type { CouncilLayerOptions, Succession } from '#contracts/council.ts';
-import { ledgerTopic, type Did, type Json, type Topic } from '#contracts/identifiers.ts';
+import { ledgerTopic, type Did, type Json } from '#contracts/identifiers.ts';
 import { createFacts } from './facts.ts';
 import { NO_DISPUTE, NOTICE_HEADS_MAX, noticeIn, noticeOf } from './notices.ts';
-import { createCredits, grantsAfter, type CreditPromise } from './promises.ts';
+import { createCredits, grantsAfter } from './promises.ts';
 import {
   nextStepOf,
   isUnsettled,
@@ -28,12 +28,10 @@ import {
 } from './replacements.ts';
 
 export interface SuccessionOptions extends Omit<CouncilLayerOptions, 'swarm'> {
-  readonly chain: Pick<Council, 'proposal' | 'office' | 'certificates'>;
+  readonly chain: Pick<Council, 'certificates'>;
   /** The certificates that this node has accepted. The list grows. */
   readonly certificates: readonly Certified[];
   readonly checkpoint: NodeCouncil['checkpoint'];
-  /** Whether the stewards order their decisions by consensus, instead of voting directly. */
-  readonly isOrdering: () => boolean;
 }
 
 /**
@@ -52,14 +50,8 @@ interface Step {
   readonly decision: Decision;
 }
 
-/** A decision, and the notice that it results from. */
-interface NextStep {
-  readonly notice: Certified['id'];
-  readonly decision: Decision;
-}
-
 export const createSuccession = (options: SuccessionOptions): Succession => {
-  const { self, chain, certificates, genesis, content, ledger } = options;
+  const { chain, certificates, genesis, content, ledger } = options;
   const facts = createFacts(options);
 
   const entriesOf: SettledLedgers['entriesOf'] = (topic, account) =>
@@ -70,13 +62,8 @@ export const createSuccession = (options: SuccessionOptions): Succession => {
       settled,
     }));
 
-  /**
-   * The part of a balance that the credit check ignores because of forks. It is 0 while several stewards vote directly:
-   * earlier versions compute a grant without it, and two different grants could split their votes.
-   */
-  const ignoredOf = (topic: Topic, account: Did): bigint => {
-    const maySplit = chain.office.stewards.length > 1 && !options.isOrdering();
-    if (maySplit || ledger.conflicts(topic).length === 0) return 0n;
+  const ignoredOf: SettledLedgers['ignoredOf'] = (topic, account) => {
+    if (ledger.conflicts(topic).length === 0) return 0n;
     const booked = entriesOf(topic, account).reduce((sum, { change }) => sum + change, 0n);
     const ignored = booked - ledger.credit(topic, account).balance;
     return ignored > 0n ? ignored : 0n;
@@ -137,32 +124,11 @@ export const createSuccession = (options: SuccessionOptions): Succession => {
   const addedSteps = (): readonly Step[] =>
     facts.replacements().size === 0 ? [] : added().flatMap((each) => stepIn(each) ?? []);
 
-  /** The stewards who voted for a notice and are still in office. */
-  const votersOf = (notice: Certified['id']): readonly Did[] =>
-    chain.proposal(notice)?.voters.filter((each) => chain.office.stewards.includes(each)) ?? [];
-
-  /**
-   * Whether this node takes the steps after a notice automatically. With ordering all nodes do, so that any quorum can
-   * finish them. With direct votes only the voters of the notice do, unless a change of stewards has left them without
-   * a quorum.
-   */
-  const isOurs = ({ id }: Pick<Certified, 'id'>): boolean => {
-    if (options.isOrdering()) return true;
-    const voters = votersOf(id);
-    return voters.includes(self) || voters.length < chain.office.quorum;
-  };
-
-  const promisedBy = (promises: readonly CreditPromise[]): readonly GrantDecision[] =>
-    promises.flatMap((promise) => grantsAfter(credits, promise) ?? []);
+  const promised = (): readonly GrantDecision[] =>
+    facts.promises().flatMap((promise) => grantsAfter(credits, promise) ?? []);
 
   const carried = ({ accounts, replacement, decision }: Step): Decision =>
     accounts.carry(decision, replacement.replaces);
-
-  /** The step as earlier versions compute it. This node approves that too, so a council of mixed versions finishes. */
-  const asEarlier = (step: Step): Decision => {
-    const decision = nextStepOf({ ...step.accounts, ignoredOf: () => 0n }, step.replacement)!;
-    return carried({ ...step, decision });
-  };
 
   /** The checkpoint that a step needs first, or its decision. */
   const beginning = (step: Step): Decision => {
@@ -172,30 +138,16 @@ export const createSuccession = (options: SuccessionOptions): Succession => {
   };
 
   /**
-   * The next steps after notices, by default those that this node takes. Added currencies come last, because stewards
-   * who do not follow them propose only the other steps.
+   * The next steps after notices. Added currencies come last, because stewards who do not follow them propose only the
+   * other steps.
    */
-  const nextSteps = (
-    decisionOf: (step: Step) => Decision,
-    isMeant: (notice: Pick<Certified, 'id'>) => boolean = isOurs,
-  ): readonly NextStep[] => {
-    const decided = (steps: readonly Step[]): readonly NextStep[] =>
-      steps
-        .filter(({ replacement }) => isMeant(replacement))
-        .map((step) => ({ notice: step.replacement.id, decision: decisionOf(step) }));
-    return [
-      ...decided([stepIn(founding) ?? []].flat()),
-      ...facts
-        .promises()
-        .filter(isMeant)
-        .flatMap((promise) =>
-          promisedBy([promise]).map((decision) => ({ notice: promise.id, decision })),
-        ),
-      ...decided(addedSteps()),
-    ];
-  };
+  const nextSteps = (decisionOf: (step: Step) => Decision): readonly Decision[] => [
+    ...[stepIn(founding) ?? []].flat().map(decisionOf),
+    ...promised(),
+    ...addedSteps().map(decisionOf),
+  ];
 
-  /** The text by which decisions are compared. It ignores `dispute`, which only nodes of earlier versions need. */
+  /** The text by which decisions are compared. It ignores `dispute`, because a step is the same with and without one. */
   const textOf = (decision: Decision): string | undefined => {
     const text = content.canonicalize(
       decision.kind === 'ruling' ? { ...decision, dispute: NO_DISPUTE } : decision,
@@ -220,7 +172,7 @@ export const createSuccession = (options: SuccessionOptions): Succession => {
       return undefined;
     },
     keysOf: (account) => keysBehind(account, [...facts.replacements().values()]),
-    promised: () => promisedBy(facts.promises()),
+    promised,
     wasLent: (account, currency) => credits.in(currency).has(facts.newest(account)),
     views: () =>
       [...facts.replacements().values()].map((replacement) => {
@@ -233,17 +185,14 @@ export const createSuccession = (options: SuccessionOptions): Succession => {
           step: next && isUnsettled(accounts, replacement) ? 'settles_entries' : step,
         };
       }),
-    due: () => nextSteps(beginning)[0]?.decision,
+    due: () => nextSteps(beginning)[0],
     isExpected({ record }) {
       const { decision } = record.body;
       const { fact, fault } = facts.noticeIn(decision) ?? {};
       const isCheckpoint = options.added?.carriedBy(decision)?.decision.kind === 'checkpoint';
       const isExpected = fact
         ? fault === undefined && facts.isRespelling(fact)
-        : isCheckpoint ||
-          [carried, asEarlier].some((way) =>
-            nextSteps(way).some((each) => isSame(each.decision, decision)),
-          );
+        : isCheckpoint || nextSteps(carried).some((step) => isSame(step, decision));
       if (!isExpected) return false;
       // A dispute that the ruling refers to must be the proposer's own. Otherwise the ruling could end somebody else's.
       return (
@@ -253,11 +202,6 @@ export const createSuccession = (options: SuccessionOptions): Succession => {
           .disputes(decision.topic)
           .some(({ id, filer }) => id === decision.dispute && filer === record.author)
       );
-    },
-    expectedBy(decision) {
-      const all = nextSteps(carried, () => true);
-      const step = all.find((each) => isSame(each.decision, decision));
-      return step ? votersOf(step.notice) : [];
     },
     needsNoDispute(decision) {
       if (decision.kind !== 'ruling' || decision.dispute !== NO_DISPUTE) return false;

@@ -35,17 +35,9 @@ const asOpen = ({ record, approvers }: AgendaItem): ProposalView => ({
   voters: approvers,
 });
 
-/**
- * The proposals that a steward can approve or vote for, with the stewards who have done so. With direct votes, a
- * withdrawn proposal stays among them if it has a vote, because the number may have no other way to a quorum.
- */
-export const openOf = (chain: Council, ordering: Ordering): readonly ProposalView[] =>
-  ordering.mode() === 'direct'
-    ? openIn(chain).filter(
-        ({ record, voters }) =>
-          voters.length > 0 || ordering.withdrawn().every((each) => each.record !== record),
-      )
-    : ordering.agenda().map(asOpen);
+/** The proposals that a steward can approve, with the stewards who have done so. */
+export const openOf = (ordering: Ordering): readonly ProposalView[] =>
+  ordering.agenda().map(asOpen);
 
 const asPassedOver = ({ next }: Council, item: AgendaItem, reason: string): PassedOver => ({
   ...asOpen(item),
@@ -71,15 +63,6 @@ const passedOverOf = (
   }),
 ];
 
-/** The items of the agenda that have no binding proposal, so that stewards who vote directly cannot vote for them. */
-const suspendedIn = (chain: Council, ordering: Ordering): readonly ProposalView[] => {
-  const visible = openIn(chain).map(({ record }) => ordering.find(record.body.decision));
-  return ordering
-    .agenda()
-    .filter(({ record }) => !visible.includes(ordering.find(record.body.decision)))
-    .map(asOpen);
-};
-
 /** The binding proposals of a steward that lost to another proposal at one of the recent numbers. */
 const beatenIn = (chain: Council, steward: Did): readonly ProposalView[] =>
   chain
@@ -100,7 +83,6 @@ const isSplit = (chain: Council): boolean => {
 export const viewOf = (options: ViewOptions): CouncilView => {
   const { self, chain, ordering, acceptance, evidence, judge, validity } = options;
   const { office, next } = chain;
-  const isDirect = ordering.mode() === 'direct';
   const isSteward = office.stewards.includes(self);
   const covered = validity?.covered?.() ?? new Set<RecordId>();
   const dropped = passedOverOf(options, covered);
@@ -109,13 +91,9 @@ export const viewOf = (options: ViewOptions): CouncilView => {
     .map((item) => asPassedOver(chain, item, 'its proposer has withdrawn it'));
   const isLeft = ({ record }: ProposalView): boolean =>
     !dropped.some((each) => each.record === record);
-  const left = openOf(chain, ordering).filter(isLeft);
+  const left = openOf(ordering).filter(isLeft);
   const open = left.filter(({ record }) => !covered.has(record.id));
-  const voted = isDirect
-    ? chain.voteOf(self, office.epoch, next.number)
-    : open.findLast(({ voters }) => voters.includes(self))?.record.id;
-  const mayVote = ({ voters }: ProposalView): boolean =>
-    isSteward && (isDirect ? voted === undefined : !voters.includes(self));
+  const mayVote = ({ voters }: ProposalView): boolean => isSteward && !voters.includes(self);
   const progress = ordering.view(
     (decision) => validity?.isValid(decision) ?? true,
     (decision) => validity?.objectionTo?.(decision),
@@ -125,7 +103,7 @@ export const viewOf = (options: ViewOptions): CouncilView => {
     next,
     obstacle: chain.obstacle,
     broken: chain.broken,
-    voted,
+    voted: open.findLast(({ voters }) => voters.includes(self))?.record.id,
     isSteward,
     certified: next.number - 1,
     accepted: acceptance.accepted.length,
@@ -135,14 +113,13 @@ export const viewOf = (options: ViewOptions): CouncilView => {
     passedOver: [
       // A binding proposal without votes was signed only for ordering, and its decision is still on the agenda.
       ...beatenIn(chain, self)
-        .filter(({ voters }) => isDirect || voters.length > 0)
+        .filter(({ voters }) => voters.length > 0)
         .filter(({ record }) => withdrawn.every((each) => each.record !== record)),
       ...dropped.filter(({ record, isRecent }) => isRecent && record.author === self),
     ],
     dropped,
     withdrawn,
     covered: left.filter(({ record }) => covered.has(record.id)),
-    suspended: isDirect ? suspendedIn(chain, ordering).filter(isLeft) : [],
     undecidable: isSplit(chain) && !progress.isReopened,
     ordering: progress,
     evidence,

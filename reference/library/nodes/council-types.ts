@@ -110,8 +110,6 @@ export interface ProposalStatus {
 
 /** A proposal that can still be decided. */
 export interface UndecidedProposal extends ProposalStatus {
-  /** The stewards who may have to upgrade to see it. */
-  hiddenFrom: string[];
   /**
    * A warning if the proposal is a list of stewards with a key that is replaced, or proposed for replacement. If
    * `isRefused` is true, the node refuses to vote for that list.
@@ -160,7 +158,6 @@ export interface CouncilStatus extends Obstacles {
   withdrawn: ClosedProposal[];
   notChosen: string[];
   covered: number;
-  suspended: UndecidedProposal[];
   promised: string[];
   unnamed: Did[];
   replacements: {
@@ -175,8 +172,6 @@ export interface CouncilStatus extends Obstacles {
   ordering: {
     mode: string;
     unannounced: string[];
-    earlier: string[];
-    withoutWithdrawals: string[];
     proposesDirectly: boolean;
     awaited: { stewards: string[]; needed: number } | null;
     tied: { steward: string; proposal: RecordId }[];

@@ -42,9 +42,7 @@ type Untimely =
   | 'refunded_already'
   | 'ruled_already'
   | 'ruling_above_entry'
-  | 'sync_incomplete'
-  | 'vote_wanted'
-  | 'votes_split';
+  | 'sync_incomplete';
 
 /** The cause of a `NodeError`, for programs. A later release may add codes, so a `switch` needs a `default`. */
 export type NodeErrorCode =

@@ -7,10 +7,7 @@
  * name, currency or key) are computed too, so the node also proposes them and votes for them
  * (`layers/council/succession.ts`).
  *
- * With ordering (a consensus that gives approved decisions their certificate numbers), a yes is only an approval, which
- * the node usually gives at once. If the stewards vote directly, a yes is the steward's only vote for that certificate
- * number. Then they take turns, so that these votes rarely split: a node waits one turn for each steward before the
- * proposer, and a moment more. If a second proposal by the same proposer arrives, the node votes for neither.
+ * The nodes take turns to propose these decisions, so that usually only one of them does.
  */
 import type { Abstention, Decision, OpenProposal, ProposalView } from '#contracts/certificates.ts';
 import type { CouncilLayer } from '#contracts/council.ts';
@@ -26,10 +23,8 @@ import type { Signing } from './signing.ts';
 import { createTimer, type TimerOptions } from './timer.ts';
 import { notFollowed, type Checks } from './validity.ts';
 
-/** The pause before a direct vote, in which a second proposal by the same steward may arrive. */
-const PAUSE_MS = 1_000;
-/** The longest turn with ordering, where turns serve only to avoid duplicate proposals. */
-const ORDERED_TURN_MS = 500;
+/** By how much each checkpoint that was certified in a row delays the next, while other decisions wait. */
+const BACKOFF_MS = 1_000;
 
 export interface AutomaticVotesOptions extends TimerOptions {
   readonly council: CouncilLayer;
@@ -39,8 +34,6 @@ export interface AutomaticVotesOptions extends TimerOptions {
   readonly commandLines: CommandLines;
   readonly checks: Checks;
   readonly covering: Covering;
-  /** Whether proposing a decision again would show it to stewards whose version cannot see the existing proposal. */
-  readonly wouldReveal: (decision: Decision) => boolean;
   readonly vote: Signing['vote'];
   /** The decision that this node has to propose automatically, if any. */
   readonly due: () => Decision | undefined;
@@ -64,8 +57,6 @@ export const createAutomaticVotes = (options: AutomaticVotesOptions): AutomaticV
   let current = { number: 0, at: 0 };
   /** How long this node has had something to propose for a certificate number. */
   const waitedMs = createTimer('council/turn', options);
-
-  const isDirect = (): boolean => ordering.mode() === 'direct';
 
   const seenAt = ({ record }: ProposalView): number => seen.get(record.id) ?? host.monotonic();
 
@@ -95,8 +86,8 @@ export const createAutomaticVotes = (options: AutomaticVotesOptions): AutomaticV
   };
 
   /**
-   * The delay before the approval of a checkpoint. With ordering, a Byzantine steward could take every certificate
-   * number with a new checkpoint. So while other decisions wait, the approval waits too: one `PAUSE_MS` for each
+   * The delay before the approval of a checkpoint. A Byzantine steward could take every certificate
+   * number with a new checkpoint. So while other decisions wait, the approval waits too: one `BACKOFF_MS` for each
    * checkpoint that was certified in a row.
    */
   const backoffMs = (proposal: ProposalView): number => {
@@ -104,19 +95,11 @@ export const createAutomaticVotes = (options: AutomaticVotesOptions): AutomaticV
     const { accepted } = council;
     const inARow =
       accepted.length - 1 - accepted.findLastIndex(({ decision }) => !settledBy(decision));
-    return inARow > 0 && hasRival(proposal) ? inARow * PAUSE_MS : 0;
+    return inARow > 0 && hasRival(proposal) ? inARow * BACKOFF_MS : 0;
   };
 
   /** The monotonic time at which this node votes for a proposal, unless it has a reason to abstain. */
-  const dueAt = (proposal: ProposalView): number =>
-    isDirect()
-      ? seenAt(proposal) +
-        PAUSE_MS +
-        council.turnOf(proposal.record.author) * settings.councilTurnMs
-      : current.at + backoffMs(proposal);
-
-  const hasProposedTwice = ({ record: { author } }: ProposalView): boolean =>
-    council.open().filter(({ record }) => record.author === author).length > 1;
+  const dueAt = (proposal: ProposalView): number => current.at + backoffMs(proposal);
 
   const abstention: AutomaticVotes['abstention'] = (proposal) => {
     const { decision } = proposal.record.body;
@@ -125,14 +108,7 @@ export const createAutomaticVotes = (options: AutomaticVotesOptions): AutomaticV
       return because('not_followed', notFollowed(carried, options.commandLines));
     }
     if (decision.kind !== 'checkpoint' && !succession.isExpected(proposal)) {
-      const others = succession.expectedBy(decision);
-      if (others.length > 0) {
-        return because('others_vote', `the nodes of ${others.join(' and ')} do this by themselves`);
-      }
       return because('needs_a_person', 'people decide this');
-    }
-    if (isDirect() && hasProposedTwice(proposal)) {
-      return because('equivocation', 'its author made another proposal with the same number');
     }
     const veto = checks.veto(decision);
     if (veto?.status === 'cut_not_held') return because('cut_not_held', veto.reason);
@@ -148,10 +124,7 @@ export const createAutomaticVotes = (options: AutomaticVotesOptions): AutomaticV
       : undefined;
   };
 
-  /**
-   * Whether this node has approved an equal decision, or has made an automatic proposal for the next number. With
-   * ordering, a further proposal is then needed only if `wouldReveal` is true.
-   */
+  /** Whether this node has approved an equal decision, or has made an automatic proposal for the next number. */
   const isProposed = (decision: Decision): boolean =>
     ordering.find(decision)?.approvers.includes(self) ||
     ordering
@@ -164,36 +137,15 @@ export const createAutomaticVotes = (options: AutomaticVotesOptions): AutomaticV
       );
 
   /**
-   * Whether this node has approved a valid proposal of this ruling, whichever dispute it names. Each proposer adds its
-   * own dispute to a ruling, because earlier versions need one. One such proposal is enough.
-   */
-  const isOpenWithDispute = (due: Decision): boolean =>
-    due.kind === 'ruling' &&
-    ordering.agenda().some(({ record, approvers }) => {
-      const { decision } = record.body;
-      const isSame =
-        decision.kind === 'ruling' &&
-        decision.topic === due.topic &&
-        decision.reason === due.reason;
-      return (
-        isSame &&
-        approvers.includes(self) &&
-        checks.isValid(decision) &&
-        !options.wouldReveal(decision)
-      );
-    });
-
-  /**
    * Proposes the due decision when this steward's turn comes. Every steward has a turn, because those before it may be
    * offline.
    */
   const proposeInTurn: Look = () => {
-    if (settings.councilVotes === 0 || (isDirect() && council.open().length > 0)) return undefined;
-    const decision = options.due();
-    if (!decision || isOpenWithDispute(decision)) return undefined;
-    if (!isDirect() && isProposed(decision) && !options.wouldReveal(decision)) return undefined;
-    const turnMs = Math.min(settings.councilTurnMs, isDirect() ? Infinity : ORDERED_TURN_MS);
-    const waitMs = council.turnOf(self) * turnMs - waitedMs(String(chain.next.number));
+    const hasOwnOpen = ordering.signsDirectly() && council.open().length > 0;
+    const decision = settings.councilVotes === 0 || hasOwnOpen ? undefined : options.due();
+    if (!decision || isProposed(decision)) return undefined;
+    const waitMs =
+      council.turnOf(self) * settings.councilTurnMs - waitedMs(String(chain.next.number));
     return waitMs > 0 ? waitMs : options.proposeDue();
   };
 
@@ -201,16 +153,14 @@ export const createAutomaticVotes = (options: AutomaticVotesOptions): AutomaticV
     const open = council.open();
     const now = host.monotonic();
     seen = new Map(open.map(({ record: { id } }) => [id, seen.get(id) ?? now]));
-    const { office, next } = chain;
+    const { next } = chain;
     if (current.number !== next.number) current = { number: next.number, at: now };
-    if (isDirect() && chain.voteOf(self, office.epoch, next.number) !== undefined) return undefined;
-    const rankOf = isDirect() ? dueAt : seenAt;
     const covered = covering.covered();
     const waiting = open.filter(
       ({ record, voters }) => !voters.includes(self) && !covered.has(record.id),
     );
     let waitMs: number | undefined;
-    for (const proposal of waiting.toSorted((a, b) => rankOf(a) - rankOf(b))) {
+    for (const proposal of waiting.toSorted((a, b) => seenAt(a) - seenAt(b))) {
       const { id, body } = proposal.record;
       const held = abstention(proposal);
       if (held?.why === 'waits_for_turn') waitMs ??= dueAt(proposal) - now;

@@ -88,5 +88,6 @@ export const createCovering = ({ council, ledger, read, isValid }: CoveringOptio
     return ids;
   };
 
-  return { covers, covered: () => (ordering.mode() === 'direct' ? new Set() : covered()) };
+  // A sole steward has one proposal for each number, and cannot skip it.
+  return { covers, covered: () => (ordering.signsDirectly() ? new Set() : covered()) };
 };

@@ -5,8 +5,7 @@
  *
  * If there are several stewards, a notice needs votes, and a node signs no vote before it has met a peer. So the
  * founder's node first stores each notice as the `reason` of a dispute that objects to nothing. The dispute reminds the
- * node to propose the notice, and the ruling ends the dispute. Stewards with an earlier release can then vote for it
- * too, because they vote only for rulings that end a dispute.
+ * node to propose the notice, and the ruling ends the dispute.
  *
  * A member such as 李 has no name in `network.json`. People vote on that name, so a person has to propose it.
  */

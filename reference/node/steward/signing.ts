@@ -58,7 +58,6 @@ export interface Signing extends Pick<NodeCouncil, 'withdraw' | 'reopen'> {
 export const createSigning = (options: SigningOptions): Signing => {
   const { council, checks, author, publish, commandLines } = options;
   const { self, chain, ordering } = council;
-  const isDirect = (): boolean => ordering.mode() === 'direct';
 
   const objection = (): Refused<Objection> | undefined => {
     const wait = options.councilWait();
@@ -87,21 +86,6 @@ export const createSigning = (options: SigningOptions): Signing => {
       return written;
     });
 
-  /**
-   * Like `sign`, but first signs the announcement that this node supports ordering (the stewards' consensus), if that
-   * is missing. Without the announcement, a record would seem to come from an earlier version.
-   */
-  const signAnnounced: Signing['sign'] = async (draft) => {
-    if (ordering.announcement()) {
-      const signed = await sign(() => {
-        const announcement = ordering.announcement();
-        return announcement ? accepted(announcement) : refused('announced', 'in the meantime');
-      });
-      if (!signed.ok && signed.status !== 'announced') return refused(signed.status, signed.reason);
-    }
-    return sign(draft);
-  };
-
   const voteGiven = (): Refused<'already_voted'> | undefined => {
     const given = chain.voteOf(self, chain.office.epoch, chain.next.number);
     return given === undefined
@@ -117,7 +101,7 @@ export const createSigning = (options: SigningOptions): Signing => {
     origin: Origin,
   ): Refused<'already_voted'> | undefined => {
     const { byHand, hasApproval } = ordering.agenda().find((each) => each.record === record)!;
-    // A steward who proposes a decision again, so that earlier versions see it, also approves it again.
+    // A steward who proposes a decision again after a withdrawal also approves it again.
     if (record.author === self && !hasApproval) return undefined;
     // A person may approve what the node has approved automatically, because an automatic approval is valid for one
     // certificate number only.
@@ -137,7 +121,7 @@ export const createSigning = (options: SigningOptions): Signing => {
     const proposed = `this steward proposed ${own.record.id} for number ${chain.next.number}`;
     return refused(
       'already_proposed',
-      `${proposed}, and the stewards decide that first: see "${commandLines.showCouncil}"`,
+      `${proposed}, and must vote on that first: see "${commandLines.showCouncil}"`,
     );
   };
 
@@ -168,16 +152,16 @@ export const createSigning = (options: SigningOptions): Signing => {
     renewed?: RecordId,
   ): ReturnType<Signing['vote']> => {
     let renewal: CouncilDraft | undefined;
-    const signed = await signAnnounced<VoteStatus>(() => {
+    const signed = await sign<VoteStatus>(() => {
       const proposal = findOpen(id) ?? (renewed && findOpen(renewed));
       if (!proposal) return notOpen(id);
       const { decision } = proposal.record.body;
       const refusal =
-        (isDirect() ? voteGiven() : approvalGiven(proposal, origin)) ??
+        (ordering.signsDirectly() ? voteGiven() : approvalGiven(proposal, origin)) ??
         checks.misfit(decision) ??
         checks.veto(decision);
       if (refusal) return refusal;
-      renewal = origin === 'by_person' ? ordering.renewal?.(decision) : undefined;
+      renewal = origin === 'by_person' ? ordering.renewal(decision) : undefined;
       return accepted(renewal ?? ordering.yes(proposal.record.id, origin));
     });
     return signed.ok && renewal ? vote(id, origin, signed.value) : signed;
@@ -186,14 +170,15 @@ export const createSigning = (options: SigningOptions): Signing => {
   return {
     sign,
     propose: (decide, origin) =>
-      signAnnounced<ProposeStatus>(() => {
-        const decided = (isDirect() ? (ownProposal() ?? voteGiven()) : undefined) ?? decide();
+      sign<ProposeStatus>(() => {
+        const decided =
+          (ordering.signsDirectly() ? (ownProposal() ?? voteGiven()) : undefined) ?? decide();
         if (!decided.ok) return decided;
         return checks.misfit(decided.value) ?? accepted(ordering.proposal(decided.value, origin));
       }),
     vote,
     withdraw: (id) =>
-      signAnnounced<WithdrawStatus>(() => {
+      sign<WithdrawStatus>(() => {
         const item = ordering.agenda().find(({ record }) => record.id === id);
         if (!item) return notOpen(id);
         if (item.record.author !== self) {
@@ -203,7 +188,7 @@ export const createSigning = (options: SigningOptions): Signing => {
           );
         }
         // A single steward cannot withdraw, because nobody else could propose something for this number.
-        if (chain.office.stewards.length === 1) {
+        if (ordering.signsDirectly()) {
           return refused(
             'proposal_not_open',
             'a single steward has one proposal for each number, and cannot withdraw it',

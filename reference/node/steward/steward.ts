@@ -15,10 +15,8 @@
  */
 import type { Decision, NodeCouncil } from '#contracts/certificates.ts';
 import type { Host } from '#contracts/host.ts';
-import { NO_OBJECTION } from '#contracts/objections.ts';
 import type { AgendaItem } from '#contracts/ordering.ts';
 import { accepted, refused } from '#contracts/outcome.ts';
-import type { DisputeBody } from '#contracts/records.ts';
 import type { CouncilSettings } from '#contracts/settings.ts';
 import type { Contests } from '../authoring/contest.ts';
 import type { EffectRunner } from '../durable/effect-runner.ts';
@@ -62,19 +60,14 @@ export const createSteward = (options: StewardOptions): Steward => {
   const covering = createCovering({ council, ledger, read, isValid });
   const { covered } = covering;
   const outcomes = createOutcomes(host, council);
-  const disputeFor = createDisputeFor({ council, ledger, contest, read });
-
-  const wouldReveal = (decision: Decision): boolean =>
-    ordering.proposesDirectly() && ordering.hiddenFrom(decision).length > 0;
 
   /**
    * The id of an open proposal of an equal decision, or a refusal if this steward has already voted for it by hand.
-   * Undefined if a new proposal is needed. With ordering, a second proposal of a decision that all stewards see would
-   * add nothing.
+   * Undefined if a new proposal is needed.
    */
   const equalTo = (decision: Decision) => {
-    const equal = ordering.mode() === 'direct' ? undefined : ordering.find(decision);
-    if (!equal || wouldReveal(decision)) return undefined;
+    const equal = ordering.signsDirectly() ? undefined : ordering.find(decision);
+    if (!equal) return undefined;
     // If an equal proposal was withdrawn before, this steward needs its own. Otherwise a proposer who withdraws again
     // and again would also cancel what others have proposed.
     const isEqual = ({ record }: AgendaItem): boolean =>
@@ -91,15 +84,13 @@ export const createSteward = (options: StewardOptions): Steward => {
       : accepted(equal.record.id);
   };
 
-  const propose: NodeCouncil['propose'] = async (decision) => {
-    const answer = council.objection() ?? equalTo(decision);
-    if (answer) return answer;
-    const withDispute = await disputeFor(decision);
-    return signing.propose(() => accepted(withDispute(decision)), 'by_person');
-  };
+  const propose: NodeCouncil['propose'] = async (decision) =>
+    council.objection() ??
+    equalTo(decision) ??
+    signing.propose(() => accepted(decision), 'by_person');
   const vote: NodeCouncil['vote'] = async (proposal) => {
     const voted = await signing.vote(proposal, 'by_person');
-    if (!voted.ok || ordering.mode() === 'direct') return voted;
+    if (!voted.ok || ordering.signsDirectly()) return voted;
     await outcomes.whenOrdered(proposal);
     // The certificate is durable when all earlier commits are. If the node has stopped, the vote is still valid.
     await write([]).catch(() => undefined);
@@ -119,13 +110,12 @@ export const createSteward = (options: StewardOptions): Steward => {
 
   /** Proposes the due decision. A single steward also votes for it, and continues until nothing is due. */
   const proposeSteps = async (): Promise<{ readonly ok: boolean }> => {
-    for (let next = due(); next; next = due()) {
-      const isAlone = chain.office.stewards.length === 1;
-      const withDispute = await disputeFor(next);
+    while (due()) {
+      const isAlone = ordering.signsDirectly();
       // Another certificate may have arrived meanwhile, so the step that signs computes the due decision again.
       const proposed = await signing.propose(() => {
         const now = due();
-        return now ? accepted(withDispute(now)) : refused('nothing_new', 'no step is due any more');
+        return now ? accepted(now) : refused('nothing_new', 'no step is due any more');
       }, 'by_node');
       if (!proposed.ok || !isAlone) return proposed;
       const voted = await signing.vote(proposed.value, 'by_node');
@@ -145,7 +135,6 @@ export const createSteward = (options: StewardOptions): Steward => {
     commandLines,
     checks,
     covering,
-    wouldReveal,
     vote: signing.vote,
     due,
     proposeDue,
@@ -164,7 +153,6 @@ export const createSteward = (options: StewardOptions): Steward => {
     vote,
     withdraw: signing.withdraw,
     reopen: signing.reopen,
-    hiddenFrom: ordering.hiddenFrom,
     openReplacements: eligibility.openFor,
     motionsOf: ordering.motionsOf,
     replacements: succession.views,
@@ -179,7 +167,7 @@ export const createSteward = (options: StewardOptions): Steward => {
       const fact = succession.noticeIn(notice.value)!.fact!;
       const decided = await decide(notice.value);
       if (!decided.ok) return decided;
-      if (chain.office.stewards.length === 1) await proposeDue();
+      if (ordering.signsDirectly()) await proposeDue();
       return accepted({ id: decided.value, fact });
     },
     spell: founding.spell,
@@ -187,35 +175,3 @@ export const createSteward = (options: StewardOptions): Steward => {
     stop: () => [...loops, outcomes].forEach((each) => each.stop()),
   };
 };
-
-type DisputeForOptions = Pick<StewardOptions, 'council' | 'ledger' | 'contest' | 'read'>;
-
-/**
- * Makes `disputeFor`, which resolves with a function that adds a dispute to a ruling that has none.
- *
- * Nodes of earlier versions vote only for rulings that end a dispute. So if a steward with such a node may have to
- * vote, this node files a dispute that objects to nothing. It reuses one that it has filed before, unless an open
- * proposal names that one.
- */
-const createDisputeFor =
-  ({ council: { self, chain, ordering, succession }, ledger, contest, read }: DisputeForOptions) =>
-  async (decision: Decision): Promise<(decision: Decision) => Decision> => {
-    const needsOne = decision.kind === 'ruling' && succession.needsNoDispute(decision);
-    const isAlone = chain.office.stewards.length === 1;
-    if (!needsOne || isAlone || !ordering.proposesDirectly()) return (same) => same;
-    const { topic } = decision;
-    const taken = ordering
-      .agenda()
-      .flatMap(({ record: { body } }) =>
-        body.decision.kind === 'ruling' ? body.decision.dispute : [],
-      );
-    const filed = ledger
-      .disputes(topic)
-      .filter(({ id, filer, state }) => filer === self && state !== 'ruled' && !taken.includes(id))
-      .find(({ id }) => (read(id)?.body as DisputeBody | undefined)?.reason === NO_OBJECTION);
-    const dispute = filed ? accepted(filed.id) : await contest(topic, NO_OBJECTION);
-    return (ruling) =>
-      dispute.ok && ruling.kind === 'ruling' && succession.needsNoDispute(ruling)
-        ? { ...ruling, dispute: dispute.value }
-        : ruling;
-  };

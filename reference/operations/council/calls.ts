@@ -1,15 +1,11 @@
-/**
- * Reminds a steward of the proposals that wait for their vote. A running node prints each of them once, and `propose`
- * mentions the first.
- */
+/** Reminds a steward of the proposals that wait for their vote. A running node prints each of them once. */
 import type { OpenProposal } from '#contracts/certificates.ts';
 import type { RecordId } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
-import { refused, type Refused } from '#contracts/outcome.ts';
 import { nameOf } from '../shared/people.ts';
 import { short } from '../shared/phrases.ts';
 import { gist } from './gist.ts';
-import { leftToPerson, splitBy } from './votes.ts';
+import { leftToPerson } from './votes.ts';
 
 /** Proposals of others for which this node does not vote by itself. */
 const waitingHere = (node: Node): readonly OpenProposal[] =>
@@ -29,18 +25,4 @@ export const createCalls = (node: Node): (() => readonly string[]) => {
     for (const { record } of waiting) told.add(record.id);
     return waiting.map((each) => `${proposes(node, each)}. To vote: ${wayToVote(each)}`);
   };
-};
-
-/**
- * Refuses a new proposal while another waits for this steward's vote, if the stewards vote directly. Each then has only
- * one vote for a certificate number, and a new proposal uses it up.
- */
-export const voteWanted = (node: Node): Refused<'vote_wanted'> | undefined => {
-  const [first] = waitingHere(node);
-  if (!first || node.council.view().ordering.mode !== 'direct') return undefined;
-  const otherwise = splitBy(node) ? '' : '. To make your own proposal, add "anyway"';
-  return refused(
-    'vote_wanted',
-    `${proposes(node, first)}. A proposal of your own uses up your vote. To vote for this one: "${wayToVote(first)}"${otherwise}`,
-  );
 };

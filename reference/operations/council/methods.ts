@@ -3,7 +3,7 @@
  * reopening, and the export of the certificates.
  */
 import * as z from 'zod';
-import type { CertificateFile, ProposalView } from '#contracts/certificates.ts';
+import type { CertificateFile } from '#contracts/certificates.ts';
 import type { Json } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';
@@ -12,7 +12,6 @@ import { obstaclesIn } from '../credit/shortfalls.ts';
 import { waitingList } from '../joining/waiting.ts';
 import { idPrefix, onlyOne } from '../shared/entries.ts';
 import { change, method, none, notRunning, ok, type MethodAnswer } from '../shared/method.ts';
-import { voteWanted } from './calls.ts';
 import { addCurrency } from './currencies.ts';
 import { decisionOf, wish } from './decisions.ts';
 import { gist, withNamesIn } from './gist.ts';
@@ -21,14 +20,7 @@ import { admitNewcomers, nameMembers } from './members.ts';
 import { reopen, reopenWish } from './reopen.ts';
 import { replace, unconfirmedList } from './replacements.ts';
 import { status } from './status.ts';
-import {
-  afterWithdrawal,
-  callToVote,
-  certificateOf,
-  outcomeOf,
-  ownEqualTo,
-  splitBy,
-} from './votes.ts';
+import { afterWithdrawal, callToVote, certificateOf, outcomeOf, ownEqualTo } from './votes.ts';
 
 /**
  * With several stewards, a steward's node must be running: a new signature must not contradict its earlier records,
@@ -40,9 +32,7 @@ const needsOthers = (node: Node) => {
 };
 
 const propose = async (node: Node, asked: z.infer<typeof wish>) => {
-  // A checkpoint does not use up a vote at once, because nodes vote for it in turn.
-  const isSure = asked.anyway === true || asked.kind === 'checkpoint';
-  const objection = needsOthers(node) ?? (isSure ? undefined : voteWanted(node)) ?? splitBy(node);
+  const objection = needsOthers(node);
   if (objection) return objection;
   if (asked.kind === 'replace') return replace(node, asked);
   if (asked.kind === 'member' || asked.kind === 'members') return nameMembers(node, asked);
@@ -57,7 +47,7 @@ const propose = async (node: Node, asked: z.infer<typeof wish>) => {
   const isChoice = asked.kind === 'checkpoint' && (asked.deciding ?? []).length > 0;
   const proposed = await node.council.propose(decision.value);
   if (!proposed.ok) return withNames(node, proposed);
-  // A running node votes for a checkpoint that decides no fork later, in its turn. Any other proposal gets the
+  // A running node votes for a checkpoint that decides no fork by itself. Any other proposal gets the
   // proposer's vote at once.
   const byHand = asked.kind !== 'checkpoint' || isChoice || node.address === undefined;
   const voted = byHand ? await node.council.vote(proposed.value) : undefined;
@@ -90,23 +80,18 @@ const decidedAlready = (node: Node, prefix: string) => {
 };
 
 const notOpen = (node: Node, prefix: string) => {
-  const { dropped, withdrawn, suspended } = node.council.view();
-  const isMeant = ({ record }: ProposalView): boolean => record.id.startsWith(prefix);
-  const passedOver = [...withdrawn, ...dropped].find(isMeant);
-  if (passedOver)
-    return refused('proposal_not_open', `${prefix} was passed over: ${passedOver.reason}`);
-  return suspended.some(isMeant)
-    ? refused(
-        'proposal_not_open',
-        `${prefix} is hidden from a steward of an earlier version: propose it again`,
-      )
-    : undefined;
+  const { dropped, withdrawn } = node.council.view();
+  const passedOver = [...withdrawn, ...dropped].find(({ record }) => record.id.startsWith(prefix));
+  return (
+    passedOver && refused('proposal_not_open', `${prefix} was passed over: ${passedOver.reason}`)
+  );
 };
 
-/** The proposal whose id has this prefix, or a refusal that explains what has become of it. */
-const proposalAmong = (node: Node, proposals: readonly ProposalView[], prefix: string) => {
+/** The open proposal whose id has this prefix, or a refusal that explains what has become of it. */
+const findOpen = (node: Node, prefix: string) => {
+  const { open, covered } = node.council.view();
   const found = onlyOne(
-    proposals.map(({ record }) => record).filter(({ id }) => id.startsWith(prefix)),
+    [...open, ...covered].map(({ record }) => record).filter(({ id }) => id.startsWith(prefix)),
     {
       what: `open proposal ${prefix}`,
       unknown: 'proposal_unknown',
@@ -121,25 +106,11 @@ const proposalAmong = (node: Node, proposals: readonly ProposalView[], prefix: s
 const voteWish = z.strictObject({ id: idPrefix, anyway: z.boolean().optional() });
 
 const vote = async (node: Node, asked: z.infer<typeof voteWish>) => {
-  const { open, covered, withdrawn, ordering } = node.council.view();
-  // A direct vote for a withdrawn proposal can leave the others no quorum for anything else.
-  const revivable = withdrawn.filter(
-    ({ record }) =>
-      asked.anyway &&
-      ordering.mode !== 'direct' &&
-      ordering.tied.some(({ proposal }) => proposal === record.id),
-  );
-  const found =
-    needsOthers(node) ?? proposalAmong(node, [...open, ...covered, ...revivable], asked.id);
+  const found = needsOthers(node) ?? findOpen(node, asked.id);
   if (!found.ok) return found;
+  const { id } = found.value;
   const { decision } = found.value.body;
-  const target = revivable.some(({ record }) => record === found.value)
-    ? await node.council.propose(decision)
-    : ok(found.value.id);
-  if (!target.ok) return target;
-  const id = target.value;
-  const objection =
-    splitBy(node, id) ?? (asked.anyway ? undefined : unconfirmedList(node, decision));
+  const objection = asked.anyway ? undefined : unconfirmedList(node, decision);
   if (objection) return objection;
   const words = gist(node, decision);
   const voted = await node.council.vote(id);
@@ -149,9 +120,7 @@ const vote = async (node: Node, asked: z.infer<typeof voteWish>) => {
 };
 
 const withdraw = async (node: Node, asked: { readonly id: string }) => {
-  const { open, covered, suspended } = node.council.view();
-  const found =
-    needsOthers(node) ?? proposalAmong(node, [...open, ...covered, ...suspended], asked.id);
+  const found = needsOthers(node) ?? findOpen(node, asked.id);
   if (!found.ok) return found;
   const { id, body } = found.value;
   const signed = await node.council.withdraw(id);

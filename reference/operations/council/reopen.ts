@@ -19,7 +19,6 @@ const risksOf = (number: number, isByAll: boolean): readonly string[] => [
   ...(isByAll
     ? []
     : [`a steward who has not agreed must give no further vote for number ${number}`]),
-  'nodes of earlier versions report each second vote or proposal as an equivocation, which changes no trust and no balance',
 ];
 
 export const reopen = async (node: Node, asked: z.infer<typeof reopenWish>) => {

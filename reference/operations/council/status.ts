@@ -39,17 +39,12 @@ const passedOverViews = (node: Node, all: readonly PassedOver[]) =>
     isRecent: each.isRecent,
   }));
 
-const undecidedView = (node: Node, proposal: ProposalView) => ({
+const openView = (node: Node, { abstention, ...proposal }: OpenProposal) => ({
   ...proposalView(node, proposal),
-  hiddenFrom: named(node, node.council.hiddenFrom(proposal.record.body.decision)),
   warning: oldKeyIn(node, proposal.record.body.decision) ?? null,
   isRefused: node.council
     .openReplacements(proposal.record.body.decision)
     .some(({ isOverruled }) => !isOverruled),
-});
-
-const openView = (node: Node, { abstention, ...proposal }: OpenProposal) => ({
-  ...undecidedView(node, proposal),
   abstention: abstention
     ? {
         ...abstention,
@@ -73,22 +68,14 @@ const unnamedIn = ({ grants, names }: Genesis): readonly Did[] => {
   return [...new Set(grants.map(({ account }) => account))].filter((did) => !named.has(did));
 };
 
-/**
- * The stewards whose vote is missing for an open proposal. In the mode `direct`, a steward has only one vote for a
- * certificate number, so a vote for any proposal uses it up.
- */
-const missingVotes = (node: Node, { office, open, ordering }: CouncilView): readonly string[] => {
-  const isSpent = (steward: Did): boolean =>
-    ordering.earlier.includes(steward) && ordering.tied.some((each) => each.steward === steward);
-  const isMissing = (steward: Did): boolean =>
-    ordering.mode === 'direct'
-      ? open.length > 0 && open.every(({ voters }) => !voters.includes(steward))
-      : open.some(({ voters }) => voters.length < office.quorum && !voters.includes(steward));
-  return named(
+/** The stewards whose vote is missing for an open proposal. */
+const missingVotes = (node: Node, { office, open }: CouncilView): readonly string[] =>
+  named(
     node,
-    office.stewards.filter((each) => isMissing(each) && !isSpent(each)),
+    office.stewards.filter((steward) =>
+      open.some(({ voters }) => voters.length < office.quorum && !voters.includes(steward)),
+    ),
   );
-};
 
 /** `id` is the one that people have voted for. With ordering, the record of the certificate has another id. */
 const certificateView = (node: Node, { proposal: { id, body } }: Certificate) => ({
@@ -102,12 +89,11 @@ const certificateView = (node: Node, { proposal: { id, body } }: Certificate) =>
 const orderingView = (node: Node, { ordering }: CouncilView) => ({
   ...ordering,
   unannounced: named(node, ordering.unannounced),
+  proposesDirectly: ordering.mode === 'direct',
   tied: ordering.tied.map((each) => ({
     ...each,
     steward: nameOf(each.steward, node.network.genesis),
   })),
-  earlier: named(node, ordering.earlier),
-  withoutWithdrawals: named(node, ordering.withoutWithdrawals),
   completable: ordering.completable.map((each) => ({
     ...each,
     stewards: named(node, each.stewards),
@@ -176,7 +162,6 @@ export const status = (node: Node) => {
     passedOver: passedOverViews(node, view.dropped),
     withdrawn: passedOverViews(node, view.withdrawn),
     covered: view.covered.length,
-    suspended: view.suspended.map((each) => undecidedView(node, each)),
     ordering: orderingView(node, view),
     replacements: council.replacements().map((each) => replacementView(node, each)),
     /**

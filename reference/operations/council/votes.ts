@@ -9,9 +9,8 @@ import type {
   Decision,
   OpenProposal,
 } from '#contracts/certificates.ts';
-import type { Did, RecordId } from '#contracts/identifiers.ts';
+import type { RecordId } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
-import { refused, type Refused } from '#contracts/outcome.ts';
 import { nameOf } from '../shared/people.ts';
 import { short } from '../shared/phrases.ts';
 
@@ -82,28 +81,13 @@ export const outcomeOf = (node: Node, proposal: RecordId): readonly string[] => 
     : [];
 };
 
-const listOf = (node: Node, stewards: readonly Did[]): string =>
-  stewards.map((did) => nameOf(did, node.network.genesis)).join(', ');
-
 /** What happens next to a new proposal; nothing where one steward decides alone. */
 export const callToVote = (node: Node, proposal: RecordId): readonly string[] => {
-  const {
-    office: { quorum },
-    open,
-  } = node.council.view();
+  const { quorum } = node.council.view().office;
   const outcome = outcomeOf(node, proposal);
-  const decision = open.find(({ record }) => record.id === proposal)?.record.body.decision;
-  const unaware = decision ? node.council.hiddenFrom(decision) : [];
-  const hidden =
-    unaware.length > 0
-      ? [
-          `earlier versions do not show it, and these stewards may run one: ${listOf(node, unaware)}`,
-        ]
-      : [];
   return quorum > 1 && outcome.length === 0 && !certificateOf(node, proposal)
     ? [
         `it takes ${quorum} votes: the other stewards type "npm run node council vote ${short(proposal)}"`,
-        ...hidden,
         ...ownEqualTo(node, proposal),
       ]
     : outcome;
@@ -111,12 +95,14 @@ export const callToVote = (node: Node, proposal: RecordId): readonly string[] =>
 
 /** How a withdrawn decision can still be certified. */
 export const afterWithdrawal = (node: Node, decision: Decision): readonly string[] => {
-  const { office, open, ordering } = node.council.view();
+  const { office, open } = node.council.view();
   const { stewards, quorum } = office;
   const [equal] = equalAmong(open, decision);
   return [
     ...(equal
-      ? [`${listOf(node, [equal.author])} has proposed the same, and ${short(equal.id)} stays open`]
+      ? [
+          `${nameOf(equal.author, node.network.genesis)} has proposed the same, and ${short(equal.id)} stays open`,
+        ]
       : []),
     ...(quorum < stewards.length
       ? [
@@ -126,32 +112,5 @@ export const afterWithdrawal = (node: Node, decision: Decision): readonly string
     ...((node.decisions.carriedBy(decision) ?? decision).kind === 'checkpoint'
       ? ['a checkpoint also goes on if other nodes have approved it automatically by then']
       : []),
-    ...(ordering.withoutWithdrawals.length > 0
-      ? [
-          `earlier versions ignore a withdrawal. Ask these stewards not to vote for it: ${listOf(node, ordering.withoutWithdrawals)}`,
-        ]
-      : []),
   ];
-};
-
-/**
- * Nobody takes a direct vote back, so a steward is kept from the one that splits the council.
- *
- * Refuses a vote after which no proposal for the next number could reach the quorum, if one still can. Without an id
- * it is the vote for a new proposal. Only votes that this node holds count.
- */
-export const splitBy = (node: Node, id?: RecordId): Refused<'votes_split'> | undefined => {
-  const { office, open, next, voted, isSteward, ordering } = node.council.view();
-  if (!isSteward || voted !== undefined || ordering.mode !== 'direct') return undefined;
-  const left = office.stewards.length - new Set(open.flatMap(({ voters }) => voters)).size;
-  const votes = open.map(({ voters }) => voters.length);
-  const after = open.map(({ record, voters }) => voters.length + (record.id === id ? 1 : 0));
-  const canDecide = Math.max(0, ...votes) + left >= office.quorum;
-  const canStill = Math.max(id === undefined ? 1 : 0, ...after) + left - 1 >= office.quorum;
-  return canDecide && !canStill
-    ? refused(
-        'votes_split',
-        `the votes for number ${next.number} would stay split, because no vote is taken back. Then the stewards could decide nothing until they reopen it. Vote for a proposal that can still get ${office.quorum} votes: "npm run node council status" shows them`,
-      )
-    : undefined;
 };

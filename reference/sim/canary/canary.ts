@@ -12,15 +12,7 @@ import { accepted } from '#contracts/outcome.ts';
 import type { CreateRecords, RecordStatus, SignedRecord } from '#contracts/records.ts';
 import type { createNode } from '#reference/node/node.ts';
 import type { Violation } from '../checkers.ts';
-import {
-  halfQuorum,
-  noOrdering,
-  noWithdrawal,
-  oldBallots,
-  oldKey,
-  oneDirectVote,
-  oneWitness,
-} from './council.ts';
+import { halfQuorum, noOrdering, noWithdrawal, oldBallots, oldKey, oneWitness } from './council.ts';
 import { absentAuthor, chatter, clockDedupe, disorder, hoard, holes } from './gossip.ts';
 import { firstCome, floats, mint, stale } from './ledger.ts';
 
@@ -222,15 +214,6 @@ export const canaries: { readonly [name: string]: Canary } = {
     stewards: 3,
     scenario: 'reopen',
     plant: deciding(oldBallots),
-  },
-  'one-direct-vote': {
-    laws: ['live'],
-    summary: 'one direct vote makes all stewards vote directly',
-    on: Infinity,
-    nemeses: [],
-    stewards: 4,
-    scenario: 'unannounced',
-    plant: deciding(oneDirectVote),
   },
   'one-witness': {
     laws: ['single', 'safe'],

@@ -49,12 +49,6 @@ export const oldBallots: Mutant = (create) => (options) => {
   });
 };
 
-/** One steward who votes without an announcement makes all vote directly. */
-export const oneDirectVote: Mutant = (create) => (options) => {
-  const council = create(options);
-  return votingDirectly(council, () => council.ordering.view(() => true).earlier.length > 0);
-};
-
 /** The checks of a list of stewards see no replacement, neither an open nor a certified one. */
 export const oldKey: Mutant = (create) => (options) => {
   const council = create(options);

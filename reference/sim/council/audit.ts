@@ -13,15 +13,15 @@
  *   exceptions: further binding proposals after a quorum has used up its first, and one more binding proposal and vote
  *   after all stewards have agreed to reopen.
  * - No certificate makes a replaced key a steward. No honest steward who has approved the replacement of a key goes on
- *   to approve a list of stewards with that key and her own.
+ *   to approve a list of stewards with that key and her own, unless her node holds the replacement's withdrawal.
  */
-import type {
-  Certified,
-  CouncilEvidence,
-  Decision,
-  Named,
-  Office,
-  Replaced,
+import {
+  COUNCIL_TOPIC,
+  type Certified,
+  type CouncilEvidence,
+  type Decision,
+  type Named,
+  type Office,
 } from '#contracts/certificates.ts';
 import type { Content } from '#contracts/content.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
@@ -54,8 +54,8 @@ export interface Audit {
   keyOf(decision: Decision): string;
   /** The numbers for which an honest steward has signed a second binding proposal. */
   readonly proposedTwice: ReadonlySet<number>;
-  /** The withdrawals that end a proposal: those that its author has signed later, for it or for an equal proposal. */
-  withdrawalsOf(proposal: RecordId): readonly RecordId[];
+  /** Whether a steward's node holds a withdrawal that the author of a proposal has signed later, for it or an equal one. */
+  holdsWithdrawal(steward: Did, proposal: RecordId): boolean;
   /** By the key of its decision, each proposal that an honest steward has withdrawn. */
   readonly withdrawn: ReadonlyMap<string, RecordId>;
   /**
@@ -94,8 +94,10 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
   const approvers = new Map<string, Set<Did>>();
   /** By number, the honest stewards who have agreed to reopen it. */
   const reopeners = new Map<number, Set<Did>>();
-  /** By honest steward and epoch, the replacements that she has approved. */
-  const replacing = new Map<string, Set<Replaced>>();
+  /** By honest steward and epoch, the proposals of a replacement that she has approved, and equal ones that she knows. */
+  const replacing = new Map<string, Set<Proposal>>();
+  /** By epoch, the motions of honest people. */
+  const motions = new Map<number, Set<Proposal>>();
   /** By number and honest steward, the proposals that have her prevote. */
   const prevoted = new Map<string, Set<RecordId>>();
   /** The withdrawals, by the key of the decision. */
@@ -230,12 +232,16 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
     setIn(proposedIn, keyOf(decision)).add(officeAt(number).epoch);
   };
 
-  const withdrawalsOf: Audit['withdrawalsOf'] = (id) => {
-    const proposal = records.get(id);
-    if (!proposal || withdrawals.size === 0) return [];
-    return [...(withdrawals.get(keyOfProposal(id)) ?? [])]
-      .filter(({ author, sequence }) => author === proposal.author && sequence >= proposal.sequence)
-      .map((each) => each.id);
+  const holds = (steward: Did, id: RecordId): boolean =>
+    placeOf(steward).node?.knowledge(COUNCIL_TOPIC).has(id) ?? false;
+
+  const holdsWithdrawal: Audit['holdsWithdrawal'] = (steward, proposal) => {
+    const record = records.get(proposal);
+    if (!record || withdrawals.size === 0) return false;
+    return [...(withdrawals.get(keyOfProposal(proposal)) ?? [])].some(
+      ({ id, author, sequence }) =>
+        author === record.author && sequence >= record.sequence && holds(steward, id),
+    );
   };
 
   const isList = (record: Proposal | Vote | undefined): boolean =>
@@ -247,12 +253,27 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
       (id) => withdrawals.has(keyOfProposal(id)) || isList(records.get(id)),
     );
 
-  const checkElection = ({ author, body: { number } }: Vote, decision: Decision): void => {
-    const approved = setIn(replacing, `${author} ${officeAt(number).epoch}`);
-    const replaced = replacedIn(content, decision);
-    if (replaced) approved.add(replaced);
+  /**
+   * A steward may have approved a liar's copy of a replacement. Its withdrawal is no excuse if her node also holds the
+   * honest motion.
+   */
+  const noteKnownReplacements = (steward: Did, epoch: number): void => {
+    const known = setIn(replacing, `${steward} ${epoch}`);
+    const keys = [...known].map(({ body }) => keyOf(body.decision));
+    for (const motion of setIn(motions, epoch)) {
+      if (keys.includes(keyOf(motion.body.decision)) && holds(steward, motion.id))
+        known.add(motion);
+    }
+  };
+
+  const checkElection = ({ author, body: { number } }: Vote, proposal: Proposal): void => {
+    const { decision } = proposal.body;
+    const known = setIn(replacing, `${author} ${officeAt(number).epoch}`);
+    if (replacedIn(content, decision)) known.add(proposal);
     const isStaying = decision.kind === 'stewards' && decision.stewards.includes(author);
-    if (isStaying && [...approved].some((each) => electsOldKey(decision, each))) {
+    const isIgnored = ({ id, body }: Proposal): boolean =>
+      electsOldKey(decision, replacedIn(content, body.decision)) && !holdsWithdrawal(author, id);
+    if (isStaying && [...known].some(isIgnored)) {
       report(
         placeOf(author),
         'it has approved the replacement of a key, and then that key as a steward',
@@ -306,7 +327,9 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
       checkEquivocation(record);
       if (!isVote(record)) {
         const { epoch, number, decision } = record.body;
-        if (tagOf(epoch)?.step === 'by_person') noteProposer(record.author, decision, number);
+        if (tagOf(epoch)?.step !== 'by_person') return true;
+        noteProposer(record.author, decision, number);
+        setIn(motions, officeAt(number).epoch).add(record);
         return true;
       }
       const { epoch, number, proposal: id } = record.body;
@@ -321,7 +344,7 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
       if (!proposal || !isProposal(proposal)) return true;
       if (tag?.step === 'by_person') {
         const { decision } = proposal.body;
-        checkElection(record, decision);
+        checkElection(record, proposal);
         if (!isLiar(proposal.author)) noteProposer(proposal.author, decision, number);
         const isProposer = proposers.get(keyOf(decision))?.has(record.author);
         if (isProposer) noteProposer(record.author, decision, number);
@@ -331,11 +354,13 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
       count(proposal);
       return true;
     },
-    approved: (steward, decision, epoch) =>
-      void setIn(approvers, `${epoch} ${keyOf(decision)}`).add(steward),
+    approved(steward, decision, epoch) {
+      setIn(approvers, `${epoch} ${keyOf(decision)}`).add(steward);
+      if (decision.kind === 'stewards') noteKnownReplacements(steward, epoch);
+    },
     proposedTwice,
     reopened,
-    withdrawalsOf,
+    holdsWithdrawal,
     withdrawn,
     isWithdrawn(decision, epoch) {
       const key = keyOf(decision);

@@ -6,7 +6,7 @@
  *   scenarios.ts  changes of the plan: a restore, a reopening, a replaced key and others
  *   people.ts     honest people, who propose and approve
  *   restore.ts    a steward goes back to a backup
- *   direct.ts     a steward votes like an earlier version
+ *   direct.ts     a steward votes directly, without ordering
  *   liars.ts      the tactics of Byzantine stewards
  *   audit.ts      the property `safe`
  *   replaced.ts   helpers for replaced keys, which both properties use
@@ -87,8 +87,8 @@ export interface CouncilRunOptions {
 }
 
 export interface CouncilRun {
-  /** Call it when the founders have started, with the time until the faults begin. */
-  begin(calmMs: number): void;
+  /** Call it when the founders have started. */
+  begin(): void;
   started(place: NodePlace): void;
   happened(place: NodePlace, event: NodeEvent): void;
   /** Performs an action of the plan. If the action lasts, returns the function that ends it. */
@@ -118,7 +118,7 @@ const invalidates = (content: Content, certified: Decision, decision: Decision):
 
 export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
   const { plan, cluster, members, earlier, content, later, broken } = options;
-  const { honest, liars, sessionMs, apart = [] } = plan.council;
+  const { honest, liars, sessionMs } = plan.council;
   const { scheduler } = cluster;
   const relay = cluster.honest.at(-1)!;
   let haveFaultsEnded = false;
@@ -299,8 +299,7 @@ export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
   };
 
   return {
-    begin(calmMs) {
-      if (apart.length > 0) later(calmMs, cutOff(apart));
+    begin() {
       later(0, look);
       if (sessionMs !== undefined) later(0, () => changeSession(0, sessionMs));
     },

@@ -1,6 +1,6 @@
 /**
- * Makes a simulated steward vote directly, as the versions before ordering (the stewards' consensus) do: a person's
- * approval is the binding vote, and the node does not announce that it can order.
+ * Makes a simulated steward vote directly, like a sole steward: a person's approval is the binding vote. That fills a
+ * store with the direct votes that releases without ordering (the stewards' consensus) have left.
  */
 import type { CouncilLayer } from '#contracts/council.ts';
 import type { NodeLayers } from '#contracts/layers.ts';
@@ -11,32 +11,24 @@ import { openIn } from '#reference/layers/council/chain.ts';
 export const overriding = (council: CouncilLayer, changes: Partial<CouncilLayer>): CouncilLayer =>
   Object.assign(Object.create(council) as CouncilLayer, changes);
 
-/** A council layer whose steward votes directly while `isDirect` holds, by default always. */
-export const votingDirectly = (
-  council: CouncilLayer,
-  isDirect: () => boolean = () => true,
-): CouncilLayer => {
-  const { chain, ordering: real } = council;
+/** A council layer whose steward votes directly. */
+export const votingDirectly = (council: CouncilLayer): CouncilLayer => {
+  const { chain } = council;
   const ordering: Ordering = {
-    ...real,
-    mode: () => (isDirect() ? 'direct' : real.mode()),
-    proposesDirectly: () => isDirect() || real.proposesDirectly(),
-    announcement: () => (isDirect() ? undefined : real.announcement()),
-    nextMove: (input) => (isDirect() ? undefined : real.nextMove(input)),
-    proposal(decision, origin) {
-      const body = { epoch: chain.office.epoch, ...chain.next, decision };
-      return isDirect() ? { kind: 'icn/proposal/1', body } : real.proposal(decision, origin);
-    },
-    renewal: (decision) => (isDirect() ? undefined : real.renewal?.(decision)),
-    yes(proposal, origin) {
-      const body = { epoch: chain.office.epoch, number: chain.next.number, proposal };
-      return isDirect() ? { kind: 'icn/vote/1', body } : real.yes(proposal, origin);
-    },
+    ...council.ordering,
+    signsDirectly: () => true,
+    nextMove: () => undefined,
+    proposal: (decision) => ({
+      kind: 'icn/proposal/1',
+      body: { epoch: chain.office.epoch, ...chain.next, decision },
+    }),
+    renewal: () => undefined,
+    yes: (proposal) => ({
+      kind: 'icn/vote/1',
+      body: { epoch: chain.office.epoch, number: chain.next.number, proposal },
+    }),
   };
-  return overriding(council, {
-    ordering,
-    open: () => (isDirect() ? openIn(chain) : council.open()),
-  });
+  return overriding(council, { ordering, open: () => openIn(chain) });
 };
 
 /** The layers of a node whose steward always votes directly. */

@@ -6,10 +6,10 @@
  * checks regularly whether one of them needs a command now. A person approves a decision once, and again only after the
  * stewards have changed.
  */
-import { COUNCIL_TOPIC, type CouncilView, type Decision } from '#contracts/certificates.ts';
+import { type CouncilView, type Decision } from '#contracts/certificates.ts';
 import type { Content } from '#contracts/content.ts';
 import { BASELINE_DEFAULT, CAP_DEFAULT } from '#contracts/genesis.ts';
-import type { Did, RecordId } from '#contracts/identifiers.ts';
+import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { givenName } from '#reference/layers/council/names.ts';
 import { noticeOf } from '#reference/layers/council/notices.ts';
@@ -168,9 +168,6 @@ export const createPeople = (options: PeopleOptions): People => {
     wish.approvedIn = epoch;
   };
 
-  const holdsWithdrawal = (node: Node, proposal: RecordId): boolean =>
-    audit.withdrawalsOf(proposal).some((id) => node.knowledge(COUNCIL_TOPIC).has(id));
-
   const pursue = (wish: Wish, node: Node, view: CouncilView, isDirect: boolean): Command => {
     const { business } = wish;
     const { epoch } = view.office;
@@ -181,7 +178,7 @@ export const createPeople = (options: PeopleOptions): People => {
       return undefined;
     }
     const withdrawn = key === undefined ? undefined : audit.withdrawn.get(key);
-    if (withdrawn && holdsWithdrawal(node, withdrawn)) {
+    if (withdrawn && audit.holdsWithdrawal(node.did, withdrawn)) {
       // The person has not noticed. Her node must refuse this yes, so the audit does not count it.
       wish.approvedIn = Infinity;
       return node.council.vote(withdrawn);

@@ -159,21 +159,6 @@ const withUnannouncedLiars: Scenario['change'] = (plan, random) => ({
   ],
 });
 
-/** Each side of a cut proposes a grant. In half of the runs, the cut is older than the announcements. */
-const unannounced: Scenario['change'] = (drawn, random) => {
-  const plan = withUnannouncedLiars(drawn.council.sessionMs ? drawn : meshed(drawn), random);
-  const [one = 0, other = 0, ...rest] = random.shuffle(lastingIn(plan));
-  const side = [one, plan.nodes - 1];
-  const atMs = between(random, 0, 3_000);
-  const actions = [
-    ...plan.actions,
-    action(0, cutOff(plan, side, between(random, 4_000, 12_000))),
-    action(atMs, propose(grant(0), [one], [other, ...rest])),
-    action(atMs, propose(grant(1), [other], [one, ...rest])),
-  ];
-  return { ...plan, council: { ...plan.council, apart: random.pick([side, []]) }, actions };
-};
-
 /** Each proposer withdraws at about the time at which the others approve. Most are cut off from the others by then. */
 const withdraw: Scenario['change'] = (plan, random) => {
   const withdrawals = placesFrom(0, 1 + random.integer(3)).flatMap((index) => {
@@ -210,12 +195,6 @@ export const SCENARIOS: { readonly [name: string]: Scenario } = {
     stewardsMin: 1,
     casting: {},
     change: replace,
-  },
-  unannounced: {
-    summary: 'the liars never announce ordering, and vote directly',
-    stewardsMin: 4,
-    casting: { hasLiars: true },
-    change: unannounced,
   },
   withdraw: {
     summary: 'stewards withdraw proposals across a partition, and liars do so again and again',

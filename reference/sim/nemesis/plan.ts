@@ -73,8 +73,6 @@ export interface CouncilPlan {
   readonly sessionMs: number | undefined;
   /** The stewards who vote like an earlier version until they upgrade, at the latest when the faults end. */
   readonly earlier?: readonly number[];
-  /** The nodes that are cut off from the others from their first start until the faults begin. */
-  readonly apart?: readonly number[];
   /** The last node has no founding grant, so its key can replace that of a member. */
   readonly hasNewKey?: boolean;
 }
@@ -272,14 +270,13 @@ export const describePeers = ({ peers = [] }: Plan): string[] =>
 /** The stewards of a plan, in a few lines. No lines if it is no run of the council. */
 export const describeStewards = ({ council, nodes }: Plan): string[] => {
   if (!council) return [];
-  const { honest, liars, absent, sessionMs, earlier = [], apart = [] } = council;
+  const { honest, liars, absent, sessionMs, earlier = [] } = council;
   const from = (first: number, count: number): string =>
     names(Array.from({ length: count }, (_, index) => first + index));
   return [
     `honest stewards: ${from(0, honest)}; lying stewards: ${from(nodes, liars)}`,
     ...(absent.length === 0 ? [] : [`never online: ${names(absent)}`]),
     ...(earlier.length === 0 ? [] : [`of an earlier version at first: ${names(earlier)}`]),
-    ...(apart.length === 0 ? [] : [`cut off before the faults begin: ${names(apart)}`]),
     ...(sessionMs
       ? [`the honest stewards are online in turn, each for ${seconds(sessionMs)}`]
       : []),

@@ -1,7 +1,6 @@
 /** The pages on stewards agree with the code. */
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { NAMES_MAX, PROPOSAL_STATES, REPLACEMENT_STEPS } from '#contracts/certificates.ts';
-import { VOTING_MODES } from '#contracts/ordering.ts';
 import { wish } from '#reference/operations/council/decisions.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
 import { until } from '#test/support/command.ts';
@@ -87,10 +86,6 @@ it('has the formula of the quorum', () => {
 it('explains every state of a proposal', () => {
   const states = [...PROPOSAL_STATES, 'accepted', 'refused'];
   expect(namesUnder(PAGE, 'Certificates').sort()).toEqual(states.sort());
-});
-
-it('has every mode of voting', () => {
-  expect(namesUnder('ordering', 'Direct votes')).toEqual(VOTING_MODES);
 });
 
 it('has the steps of a replacement in their order', () => {

@@ -7,7 +7,7 @@ import { time } from '#reference/terminal/printable.ts';
 import { counted, pairs, table } from '#reference/terminal/text.ts';
 import { requestLines } from '../joining/lines.ts';
 import { brokenLines } from './broken.ts';
-import { awaitedLines, splitLines, versionLines } from './status-advice.ts';
+import { awaitedLines, splitLines } from './status-advice.ts';
 
 type Status = ResultOf<'council.status'>;
 type Proposal = Status['open'][number];
@@ -52,7 +52,6 @@ const proposalTable = (open: readonly Proposal[], quorum: number): readonly stri
 const passedOverLines = ({
   passedOver,
   withdrawn,
-  suspended,
   notChosen,
   covered,
 }: Status): readonly string[] => [
@@ -64,7 +63,7 @@ const passedOverLines = ({
     .filter(({ isRecent }) => isRecent)
     .map(({ id, gist, reason }) => `${short(id)} was passed over (${reason}): ${gist}`),
   ...notChosen
-    .filter((gist) => ![...passedOver, ...suspended].some((each) => each.gist === gist))
+    .filter((gist) => !passedOver.some((each) => each.gist === gist))
     .map((gist) => `yours was not chosen, propose it again: ${gist}`),
 ];
 
@@ -97,14 +96,11 @@ const agendaLines = (council: Status): readonly string[] => {
     ...awaitedLines(council),
     ...passedOverLines(council),
     ...(wantsVote && !councilWait ? ['to vote for one: npm run node council vote ID'] : []),
-    ...versionLines(council),
   ];
 };
 
 export const printStatus = (council: Status): readonly string[] => {
-  const { quorum, last, next, voted, isSteward, broken } = council;
-  // Only with direct votes (a yes is binding at once) do stewards propose in turn, and have one vote for each number.
-  const isDirect = !broken && council.ordering.mode === 'direct';
+  const { quorum, last, next, isSteward, broken } = council;
   return [
     ...pairs({
       stewards: `${council.stewards.join(', ')}; a decision needs ${counted(quorum, 'vote')} (epoch ${council.epoch})`,
@@ -112,12 +108,7 @@ export const printStatus = (council: Status): readonly string[] => {
       certified: council.certified,
       accepted: council.accepted,
       last: last ? `${last.subject}: ${last.gist}` : 'none yet',
-      next: broken
-        ? null
-        : `number ${next}${isDirect ? `, ${council.onTurn ?? ''} proposes first` : ''}`,
-      ...(isDirect && {
-        'own vote': voted === null ? 'none yet for the next decision' : short(voted),
-      }),
+      next: broken ? null : `number ${next}`,
     }),
     ...(council.obstacle ? [`nothing can be certified: ${council.obstacle}`] : []),
     ...(council.hindrance ? [hindranceLine(council.hindrance)] : []),

@@ -1,18 +1,20 @@
 /**
  * Ordering, the council's consensus: turns approved decisions into certificates, one number after the other (see
- * `contracts/ordering.ts`).
+ * `contracts/ordering.ts`). It is a variant of Tendermint, in which a certificate number is a _height_.
  *
- *   agenda.ts         keeps what stewards have proposed, and who approves it
- *   tally.ts          collects the ballots (prevotes and precommits) and binding votes for the next number
- *   rounds.ts         runs the consensus algorithm, which decides one value
- *   compatibility.ts  finds out whether a quorum of nodes can order, and recovers from split votes
- *   progress.ts       reports which stewards the next number waits for
+ *   agenda.ts        the mempool: what stewards have proposed, and who approves it
+ *   tally.ts         the message log: prevotes, precommits and the other records of ordering
+ *   rounds.ts        the algorithm: rounds, locks and timeouts, which decide one value
+ *   direct-votes.ts  counts binding votes that were signed without ordering, and recovers if they have split
+ *   progress.ts      reports which stewards the next number waits for
  *
- * The value is the id of a binding proposal. A steward has only one of these for each number, because a second one is
- * an equivocation. So a node signs its own only for a decision that is approved and valid, and only if it has no other
- * candidate. A withdrawal ends a candidate, but the rounds still finish one that a quorum has prevoted for.
+ * The value is the id of a binding proposal. A steward normally has only one of these for each number, because a second
+ * one is an equivocation. So a node signs its own only for a decision that is approved and valid, and only if it has no
+ * other candidate. A withdrawal ends a candidate, but the rounds still finish one that a quorum has prevoted for.
+ *
+ * A sole steward has nobody to agree with, and signs the binding proposal and vote directly.
  */
-import type { Decision, ProposalView } from '#contracts/certificates.ts';
+import type { CouncilEvidence, Decision } from '#contracts/certificates.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import {
   epochOf,
@@ -20,36 +22,43 @@ import {
   type CouncilDraft,
   type Ordering,
   type OrderingInput,
+  type Origin,
   type Step,
 } from '#contracts/ordering.ts';
-import { openIn, type Chain, type Proposal, type Vote } from '../chain.ts';
+import { isProposal, isVote, openIn, type Chain, type Proposal, type Vote } from '../chain.ts';
 import { createAgenda, type AgendaOptions } from './agenda.ts';
-import { ANNOUNCEMENT_INDEX, createCompatibility, type Compatibility } from './compatibility.ts';
-import { viewOfOrdering } from './progress.ts';
+import { createDirectVotes } from './direct-votes.ts';
+import { describeProgress } from './progress.ts';
 import { decisionIn, nextMove } from './rounds.ts';
 import { createTally } from './tally.ts';
 
 /** The value of `proposal` in a vote that is not about a proposal: an announcement or a reopening. */
 const NO_PROPOSAL = '0'.repeat(64) as RecordId;
+/** With this index, the announcement also states that the node supports withdrawals. */
+const ANNOUNCEMENT_EPOCH = epochOf({ step: 'announcement', index: 1 });
 
 export interface OrderingOptions extends AgendaOptions {
   readonly self: Did;
   readonly chain: Chain;
 }
 
-export interface OrderingOfRecords extends Ordering, Pick<Compatibility, 'isExcused'> {
+export interface OrderingOfRecords extends Ordering {
   /**
    * Adds a record. The caller must pass every record that the chain has accepted as new, once and after `chain.add`.
    */
   add(record: Proposal | Vote): void;
+  /** Whether an honest steward may have signed both records: after a reopening, or when the proposals were used up. */
+  isExcused(evidence: CouncilEvidence): boolean;
 }
 
 export const createOrdering = ({ self, ...options }: OrderingOptions): OrderingOfRecords => {
   const { chain } = options;
   const agenda = createAgenda(options);
-  const compatibility = createCompatibility(self, chain, agenda.wasWithdrawn);
-  const tally = createTally(self, chain, compatibility, options.faultsMax);
-  const { mode, reopeningOf } = compatibility;
+  const tally = createTally(chain);
+  const directVotes = createDirectVotes(self, chain, tally, options.faultsMax);
+  const { tieOf, canWin, reopeningOf } = directVotes;
+  const signsDirectly = (): boolean => chain.office.stewards.length === 1;
+  let hasAnnounced = false;
 
   // --- What can be decided ----------------------------------------------------------------------
 
@@ -72,11 +81,8 @@ export const createOrdering = ({ self, ...options }: OrderingOptions): OrderingO
     const wanted = openIn(chain)
       .map(({ record }) => record)
       .filter(({ body }) => isApproved(agenda.find(body.decision)) && isValid(body.decision));
-    return [...tally.lockable(), ...wanted.map(({ id }) => id)].filter(tally.canWin);
+    return [...directVotes.lockable(), ...wanted.map(({ id }) => id)].filter(canWin);
   };
-
-  const bindingFor = (decision: Decision): readonly ProposalView[] =>
-    openIn(chain).filter(({ record }) => agenda.isEqual(record.body.decision, decision));
 
   const isWithdrawn = (decision: Decision): boolean =>
     !agenda.find(decision) &&
@@ -84,12 +90,54 @@ export const createOrdering = ({ self, ...options }: OrderingOptions): OrderingO
 
   /** The stewards who have prevoted for a decision, or given it their binding vote. */
   const backersOf = (decision: Decision): readonly Did[] =>
-    bindingFor(decision).flatMap(({ record, voters }) => [
-      ...voters.filter(tally.tieOf),
+    openIn(chain)
+      .filter(({ record }) => agenda.isEqual(record.body.decision, decision))
+      .flatMap(({ record, voters }) => [
+        ...voters.filter(tieOf),
+        ...tally
+          .ballots()
+          .prevotes.flatMap(({ steward, value }) => (value === record.id ? steward : [])),
+      ]);
+
+  // --- Who may sign a binding proposal -----------------------------------------------------------
+
+  /**
+   * Whether honest nodes can disagree for a long time about a candidate. Some may lack its withdrawal, and some do not
+   * prevote for a list of stewards because one of its keys is being replaced.
+   */
+  const isContentious = (proposal: RecordId): boolean =>
+    agenda.wasWithdrawn(proposal) ||
+    chain.proposal(proposal)?.record.body.decision.kind === 'stewards';
+
+  /**
+   * Whether a quorum of stewards has used up its binding proposals for a number. The remaining stewards cannot be
+   * relied on, because they may be Byzantine or never return.
+   */
+  const areProposalsUsedUp = (epoch: number, number: number): boolean => {
+    const office = chain.officeOf(epoch);
+    const spent = new Set([
+      ...chain.proposals(epoch, number).map(({ record }) => record.author),
+      // A node that has a candidate proposes nothing, so a prevote for a contentious one counts as a used proposal.
       ...tally
-        .ballotsIn('prevote')
-        .flatMap(({ steward, value }) => (value === record.id ? steward : [])),
+        .signedIn('prevote', number)
+        .filter((record) => isVote(record) && isContentious(record.body.proposal))
+        .map(({ author }) => author),
     ]);
+    return !!office && office.stewards.filter((each) => spent.has(each)).length >= office.quorum;
+  };
+
+  /**
+   * Whether this steward may sign a binding proposal: its first, or another one if no other way is left. A second one
+   * is safe, because only votes make a certificate.
+   */
+  const mayPropose = (values: readonly RecordId[]): boolean => {
+    const reopening = reopeningOf(self);
+    const since = reopening?.isInForce ? reopening.sequence : 0;
+    return (
+      !openIn(chain).some(({ record }) => record.author === self && record.sequence > since) ||
+      (values.length === 0 && areProposalsUsedUp(chain.office.epoch, chain.next.number))
+    );
+  };
 
   // --- What this steward signs ------------------------------------------------------------------
 
@@ -106,40 +154,18 @@ export const createOrdering = ({ self, ...options }: OrderingOptions): OrderingO
   const unusedEpoch = (step: Step): number =>
     epochOf({ step, index: tally.signedIn(step).filter(({ author }) => author === self).length });
 
-  const announcement: Ordering['announcement'] = () =>
-    chain.office.stewards.length > 1 && !compatibility.isUpToDate(self)
-      ? voteIn(epochOf({ step: 'announcement', index: ANNOUNCEMENT_INDEX }), NO_PROPOSAL)
-      : undefined;
-
-  const hasProposed = (): boolean => {
-    const reopening = reopeningOf(self);
-    const since = reopening?.isInForce ? reopening.sequence : 0;
-    return openIn(chain).some(({ record }) => record.author === self && record.sequence > since);
-  };
-
-  /**
-   * Whether this steward's next proposal is a binding one. In the mode `undetermined`, one binding proposal in the
-   * council is enough until a steward is known to run an earlier version. The other stewards keep theirs for ordering.
-   */
-  const proposesDirectly: Ordering['proposesDirectly'] = () => {
-    if (mode() !== 'undetermined') return mode() === 'direct';
-    const isFirst = openIn(chain).every(({ record }) => isWithdrawn(record.body.decision));
-    return !hasProposed() && (isFirst || compatibility.earlier().length > 0);
-  };
-
-  /** Whether this steward may sign a binding proposal: its first, or another one if no other way is left. */
-  const mayPropose = (values: readonly RecordId[]): boolean =>
-    !hasProposed() ||
-    (values.length === 0 &&
-      mode() !== 'direct' &&
-      compatibility.areProposalsUsedUp(chain.office.epoch, chain.next.number));
+  /** The epoch of a motion or an approval. A sole steward signs the binding record instead. */
+  const epochBy = (origin: Origin): number =>
+    signsDirectly() ? chain.office.epoch : unusedEpoch(origin);
 
   const next: Ordering['nextMove'] = ({ isValid, covered, elapsedMs }) => {
-    const { epoch, stewards } = chain.office;
-    if (stewards.length <= 1 || announcement() || tally.tieOf(self)) return announcement();
+    if (signsDirectly()) return undefined;
+    if (!hasAnnounced) return voteIn(ANNOUNCEMENT_EPOCH, NO_PROPOSAL);
+    if (tieOf(self)) return undefined;
 
+    const { epoch } = chain.office;
     const values = candidates(isValid);
-    const ballots = tally.ballotsFor(values);
+    const ballots = directVotes.ballotsFor(values);
     const decided = decisionIn(ballots);
     if (decided !== undefined) {
       const isDue = chain.proposal(decided)?.voters.includes(self) === false;
@@ -150,7 +176,7 @@ export const createOrdering = ({ self, ...options }: OrderingOptions): OrderingO
     const isWanted = (decision: Decision): boolean =>
       !skipped?.has(agenda.find(decision)!.record.id) && isValid(decision);
     const [oldest] = approved(isWanted);
-    const canPropose = oldest !== undefined && tally.canWin() && mayPropose(values);
+    const canPropose = oldest !== undefined && canWin() && mayPropose(values);
     const wanted = candidates(isWanted);
     const move = nextMove(ballots, {
       self,
@@ -173,37 +199,28 @@ export const createOrdering = ({ self, ...options }: OrderingOptions): OrderingO
   return {
     add(record) {
       agenda.add(record);
-      compatibility.add(record);
       tally.add(record);
+      if (record.author === self && record.body.epoch === ANNOUNCEMENT_EPOCH) hasAnnounced = true;
     },
-    isExcused: compatibility.isExcused,
-    mode,
+    isExcused: ({ steward, epoch, number, records }) =>
+      (isProposal(records[0]) && tally.hasSigned(steward) && areProposalsUsedUp(epoch, number)) ||
+      directVotes
+        .reopenings(epoch, number)
+        .some((each) => each.steward === steward && each.isInForce),
+    signsDirectly,
     agenda: agenda.agenda,
     lapsed: agenda.lapsed,
     withdrawn: agenda.withdrawn,
     find: agenda.find,
     motionsOf: agenda.motionsOf,
     isBeingOrdered: (decision) => backersOf(decision).length > 0,
-    hiddenFrom(decision) {
-      if (bindingFor(decision).length > 0) return [];
-      // The version that orders but ignores withdrawals votes directly as soon as one steward does.
-      const { earlier, withoutWithdrawals, unannounced } = compatibility;
-      return earlier().length > 0 ? withoutWithdrawals() : unannounced();
-    },
 
-    announcement,
-    proposesDirectly,
-    proposal(decision, origin) {
-      // A binding proposal of a withdrawn decision would look like one that is left over from ordering.
-      const isBinding = mode() === 'direct' || (proposesDirectly() && !isWithdrawn(decision));
-      return proposalIn(isBinding ? chain.office.epoch : unusedEpoch(origin), decision);
-    },
+    proposal: (decision, origin) => proposalIn(epochBy(origin), decision),
     renewal: (decision) =>
-      mode() !== 'direct' && agenda.hasLapsed(self, decision)
+      !signsDirectly() && agenda.hasLapsed(self, decision)
         ? proposalIn(unusedEpoch('by_person'), decision)
         : undefined,
-    yes: (proposal, origin) =>
-      voteIn(mode() === 'direct' ? chain.office.epoch : unusedEpoch(origin), proposal),
+    yes: (proposal, origin) => voteIn(epochBy(origin), proposal),
     reopening(index) {
       const earlier = reopeningOf(self);
       return earlier && (earlier.isInForce || earlier.stewardsNeeded <= index)
@@ -220,16 +237,18 @@ export const createOrdering = ({ self, ...options }: OrderingOptions): OrderingO
     },
     nextMove: next,
 
-    view: (isValid, objectionTo) =>
-      viewOfOrdering({
+    view: (isValid, objectionTo) => ({
+      mode: signsDirectly() ? 'direct' : 'ordered',
+      unannounced: signsDirectly()
+        ? []
+        : chain.office.stewards.filter((each) => each !== self && !tally.hasSigned(each)),
+      ...describeProgress({
         chain,
-        compatibility,
-        tally,
+        directVotes,
         candidates: candidates(isValid),
-        proposesDirectly: proposesDirectly(),
         isWaiting: approved(isValid).length > 0,
-        isOpen: (decision) =>
-          !objectionTo?.(decision) && (mode() === 'direct' || !isWithdrawn(decision)),
+        isOpen: (decision) => !objectionTo?.(decision) && !isWithdrawn(decision),
       }),
+    }),
   };
 };

@@ -6,14 +6,12 @@ import type { Decision, ProposalView } from '#contracts/certificates.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
 import type { Awaited, OrderingView } from '#contracts/ordering.ts';
 import { openIn, type Chain } from '../chain.ts';
-import type { Compatibility } from './compatibility.ts';
+import type { DirectVotes } from './direct-votes.ts';
 import { currentStep, decisionIn, preparedValues } from './rounds.ts';
-import type { Tally } from './tally.ts';
 
-export interface ProgressOptions extends Pick<OrderingView, 'proposesDirectly'> {
+export interface ProgressOptions {
   readonly chain: Chain;
-  readonly compatibility: Compatibility;
-  readonly tally: Tally;
+  readonly directVotes: DirectVotes;
   readonly candidates: readonly RecordId[];
   /** Whether an approved decision waits for its number. */
   readonly isWaiting: boolean;
@@ -21,16 +19,16 @@ export interface ProgressOptions extends Pick<OrderingView, 'proposesDirectly'> 
   readonly isOpen: (decision: Decision) => boolean;
 }
 
-export const viewOfOrdering = (options: ProgressOptions): OrderingView => {
-  const { chain, compatibility, tally, candidates, isWaiting, isOpen } = options;
+export const describeProgress = (
+  options: ProgressOptions,
+): Omit<OrderingView, 'mode' | 'unannounced'> => {
+  const { chain, directVotes, candidates, isWaiting, isOpen } = options;
   const { stewards, quorum } = chain.office;
-  const mode = compatibility.mode();
-  const earlier = compatibility.earlier();
-  const reopenings = compatibility.reopenings();
-  const ballots = tally.ballotsFor(candidates);
+  const reopenings = directVotes.reopenings();
+  const ballots = directVotes.ballotsFor(candidates);
   const decided = decisionIn(ballots);
   const inRounds = [...candidates, ...preparedValues(ballots)];
-  const free = stewards.filter((each) => !tally.tieOf(each));
+  const free = stewards.filter((each) => !directVotes.tieOf(each));
 
   const awaitedNodes = (): Awaited => {
     const done = new Set(
@@ -38,10 +36,7 @@ export const viewOfOrdering = (options: ProgressOptions): OrderingView => {
         ? currentStep(ballots).map(({ steward }) => steward)
         : chain.proposal(decided)?.voters,
     );
-    const needed = quorum - done.size;
-    const left = free.filter((each) => !done.has(each));
-    const ordering = left.filter((each) => !earlier.includes(each));
-    return { stewards: ordering.length >= needed ? ordering : left, needed };
+    return { stewards: free.filter((each) => !done.has(each)), needed: quorum - done.size };
   };
 
   /**
@@ -49,9 +44,8 @@ export const viewOfOrdering = (options: ProgressOptions): OrderingView => {
    * round 0 only, so they do not help a steward who has prevoted in another round or for another value.
    */
   const canJoin = (steward: Did, { record, voters }: ProposalView): boolean =>
-    mode === 'direct' ||
     record.id === decided ||
-    (voters.every((voter) => tally.countsTie(steward, voter)) &&
+    (voters.every((voter) => directVotes.countsTie(steward, voter)) &&
       ballots.prevotes.every(
         (each) => each.steward !== steward || (each.round === 0 && each.value === record.id),
       ));
@@ -67,24 +61,19 @@ export const viewOfOrdering = (options: ProgressOptions): OrderingView => {
     .filter((each) => each.needed < quorum && each.stewards.length >= each.needed);
 
   const tied = stewards.flatMap((steward) => {
-    const proposal = tally.tieOf(steward);
+    const proposal = directVotes.tieOf(steward);
     return proposal ? { steward, proposal } : [];
   });
   const ties = new Set(tied.map(({ proposal }) => proposal));
-  const isFinishing = decided !== undefined && tally.canWin(decided);
-  const needsTies = !tally.canWin() && !isFinishing;
+  const isFinishing = decided !== undefined && directVotes.canWin(decided);
+  const needsTies = !directVotes.canWin() && !isFinishing;
   const needsReopening = needsTies && ties.size > 0 && completable.length === 0;
   const isMoving = needsTies
     ? completable.some(({ proposal }) => inRounds.includes(proposal))
     : isWaiting || inRounds.length > 0;
   return {
-    mode,
-    unannounced: compatibility.unannounced(),
-    earlier,
-    proposesDirectly: options.proposesDirectly,
     tied,
-    withoutWithdrawals: compatibility.withoutWithdrawals(),
-    awaited: mode !== 'direct' && isMoving ? awaitedNodes() : undefined,
+    awaited: isMoving ? awaitedNodes() : undefined,
     isBlocked:
       needsReopening ||
       ties.size > 1 ||

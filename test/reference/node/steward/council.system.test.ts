@@ -25,7 +25,7 @@ import { runMethod } from '#reference/operations/methods.ts';
 import { TOPIC } from '#reference/sim/cluster.ts';
 import { createLiar } from '#test/support/liar.ts';
 import { startMixed } from '#test/support/mixed.ts';
-import { startDirect } from '#test/support/stewards.ts';
+import { directWhere } from '#test/support/stewards.ts';
 
 const proposeAt = async (cluster: Cluster, index: number, decided: readonly RecordId[] = []) => {
   const { council } = nodeOf(cluster.places[index]);
@@ -209,9 +209,14 @@ describe('a steward whose home was restored from a backup', () => {
   };
   const noVote: Decision = { kind: 'stewards', stewards: [], quorum: 1 };
 
-  /** The stewards vote directly. Two proposals of one number, of which steward 2 has voted for the first; then it forgets that. */
+  /** Steward 2 gives the first of two proposals its direct vote. Then it forgets that, and all stewards upgrade. */
   const forgetful = async (seed: string) => {
-    const { cluster } = await startDirect(seed, 4, { stewards: 4 });
+    let isDirect = true;
+    const cluster = await startCluster(seed, 4, {
+      stewards: 4,
+      layersOf: directWhere(() => isDirect),
+    });
+    await run(cluster, 1_000);
     const place = cluster.places[2]!;
     const backup = place.disk.copy();
     const propose = async (index: number, quorum: number): Promise<RecordId> => {
@@ -225,31 +230,34 @@ describe('a steward whose home was restored from a backup', () => {
     await run(cluster, 2_000);
     expect((await said(cluster, nodeOf(place).council.vote(one))).ok).toBe(true);
     await run(cluster, 2_000);
-    cluster.crash(place.index);
+    isDirect = false;
+    for (const { index } of cluster.places) cluster.crash(index);
+    for (const index of [0, 1, 3]) await cluster.start(index);
     place.disk.restore(backup);
     place.notes.restore(undefined); // An earlier version noted nothing.
     return { cluster, place, other };
   };
-  const isLinked = (place: NodePlace): boolean => nodeOf(place).peers().length > 0;
   const knows = (place: NodePlace, id: RecordId): boolean =>
     nodeOf(place)
       .council.view()
       .open.some(({ record }) => record.id === id);
-  const convicted = (cluster: Cluster): number =>
-    Math.max(...cluster.places.map((each) => nodeOf(each).council.view().evidence.length));
+  /** All approve the other proposal. Gives whose votes its certificate has, and all evidence. */
+  const decide = async (cluster: Cluster, other: RecordId) => {
+    await runUntil(cluster, () => cluster.places.every((each) => knows(each, other)));
+    const councils = cluster.places.map((each) => nodeOf(each).council);
+    for (const council of councils) void council.vote(other);
+    await run(cluster, 30_000);
+    const voters = councils[0]!.certificates()[0]!.votes.map(({ author }) => author);
+    return {
+      voters: cluster.places.filter(({ did }) => voters.includes(did)).map(({ index }) => index),
+      evidence: councils.flatMap((council) => council.view().evidence),
+    };
+  };
 
   test('does not vote twice: its peers tell it what it said', async () => {
     const { cluster, place, other } = await forgetful('backup of a steward');
     await cluster.start(place.index);
-    await runUntil(cluster, () => isLinked(place));
-    const voted = said(cluster, nodeOf(place).council.vote(other));
-    expect((await voted).ok).toBe(false);
-    await runUntil(cluster, () => knows(place, other));
-    expect(await said(cluster, nodeOf(place).council.vote(other))).toMatchObject({
-      status: 'already_voted',
-    });
-    await run(cluster, 30_000);
-    expect(convicted(cluster)).toBe(0);
+    expect(await decide(cluster, other)).toEqual({ voters: [0, 1, 3], evidence: [] });
   });
 
   test('says nothing while nobody is there who could tell it', async () => {
@@ -263,12 +271,7 @@ describe('a steward whose home was restored from a backup', () => {
     const checkpoint = nodeOf(place).council.propose({ ...noVote, stewards: [place.did] });
     expect(await said(cluster, checkpoint)).toMatchObject({ status: 'council_unheard' });
     heal();
-    await runUntil(cluster, () => knows(place, other));
-    expect(await said(cluster, nodeOf(place).council.vote(other))).toMatchObject({
-      status: 'already_voted',
-    });
-    await run(cluster, 30_000);
-    expect(convicted(cluster)).toBe(0);
+    expect(await decide(cluster, other)).toEqual({ voters: [0, 1, 3], evidence: [] });
   });
 
   test('signs alone after "claim anyway", until the next start', async () => {
@@ -303,35 +306,6 @@ describe('what an operator asks', () => {
     await runUntil(cluster, () => answer !== undefined);
     return answer!;
   };
-
-  test.each([2, 3])('the last of %i who vote directly cannot split the votes', async (stewards) => {
-    const { cluster } = await startDirect(`split ${stewards}`, stewards, { stewards });
-    const { grants } = cluster.cooperative.genesis;
-    for (const place of cluster.places.toSpliced(1, 1)) {
-      const { council } = nodeOf(place);
-      const own = await answerOf(
-        cluster,
-        council.propose({ kind: 'grant', grants: grants.slice(place.index) }),
-      );
-      if (own.ok) void council.vote(own.value);
-      await run(cluster, 3_000);
-    }
-    const grant = () =>
-      asked(cluster, 1, 'council.propose', {
-        kind: 'grant',
-        accounts: [cluster.places[0]!.did],
-        baseline: '2',
-        cap: '9',
-        anyway: true,
-      });
-    expect(await grant()).toMatchObject({ ok: false, status: 'votes_split' });
-    const { open, undecidable } = nodeOf(cluster.places[1]).council.view();
-    expect([open.length, undecidable]).toEqual([stewards - 1, false]);
-    expect((await asked(cluster, 1, 'council.vote', { id: open[0]!.record.id })).ok).toBe(true);
-    expect(await runUntil(cluster, settled(cluster, 2))).toBeDefined();
-    expect(await grant()).toMatchObject({ ok: true, value: { voted: true } });
-    expect(await grant()).toMatchObject({ status: 'already_proposed' });
-  });
 
   test('of a network of four stewards and one member, refused and done', async () => {
     const cluster = await startCluster('asked', 5, { stewards: 4 });

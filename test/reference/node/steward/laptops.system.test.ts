@@ -1,10 +1,11 @@
 /** A bare quorum of stewards who are online in turn, next to one member's node: what their decisions cost. */
 import { expect, test } from 'vitest';
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
+import { readSettings } from '#reference/config.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
 import { pageOf } from '#test/docs/manual/page.ts';
-import { run } from '#test/support/clusters.ts';
-import { ann, names, start } from '#test/support/stewards.ts';
+import { run, startCluster } from '#test/support/clusters.ts';
+import { ann, ben, cleo, dan, names, over, start } from '#test/support/stewards.ts';
 import { itSampled } from '#test/support/variants.ts';
 
 const laptops = async (seed: string, stewards: number) => {
@@ -37,6 +38,22 @@ test.each([
     .split('\n')
     .find((line) => line.startsWith(`| ${what}`));
   expect(row).toContain(`| ${certificates} | ${counts.join(' | ')} |`);
+});
+
+test('a step is proposed although no steward is online for as long as her turn takes', async () => {
+  const settings = readSettings({ councilTurnMs: 20_000 });
+  const cluster = await startCluster('long turns', 4, {
+    stewards: 3,
+    names: names.slice(0, 4),
+    settings,
+  });
+  const { at, session, propose, vote } = over(cluster);
+  // Cleo never returns, and has the first turn for number 2.
+  for (const steward of [ann, ben, cleo]) cluster.crash(steward);
+  const id = await session(ann, () => propose(ann, { kind: 'member', account, name: 'Fay' }));
+  await session(ben, () => vote(ben, id));
+  for (let starts = 0; starts < 12; starts++) await session(starts % 2, async () => {});
+  expect(at(dan).council.view().accepted).toBe(2);
 });
 
 itSampled([

@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import type { Statement } from '#contracts/certificates.ts';
-import type { Json, RecordId } from '#contracts/identifiers.ts';
+import type { Json } from '#contracts/identifiers.ts';
 import { readSettings } from '#reference/config.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { runMethod } from '#reference/operations/methods.ts';
@@ -20,7 +20,6 @@ import {
   startCluster,
 } from '#test/support/clusters.ts';
 import { startMixed } from '#test/support/mixed.ts';
-import { startDirect } from '#test/support/stewards.ts';
 
 const STEWARDS = 4;
 const credit = { currency: 'hours', baseline: 5_000, cap: 6_000 };
@@ -76,18 +75,6 @@ describe('a member who joins later', () => {
     expect(kinds).toEqual(['ruling', 'grant']);
   });
 
-  test('is left to those who voted for it, if the stewards vote directly', async () => {
-    const { cluster } = await startDirect('others vote', 6, { stewards: 5, newcomers: 1 });
-    const [direct, anna, ben, other, alsoDirect, eve] = cluster.places.map(nodeOf);
-    const statement = { names: [{ account: eve!.did, name: 'Eve' }], credit };
-    const proposed = await answerOf(cluster, anna!.council.announce(statement));
-    if (!proposed.ok) throw new Error(proposed.reason);
-    await run(cluster, 1_000);
-    for (const { council } of [direct!, alsoDirect!, ben!]) void council.vote(proposed.value.id);
-    const reasonOf = () => other!.council.view().open[0]?.abstention?.why;
-    expect(await runUntil(cluster, () => reasonOf() === 'others_vote')).toBeDefined();
-  });
-
   test('is promised no credit after a grant, though the limit is 0, because none would come', async () => {
     const cluster = await startCluster('a grant of 0', 3, { stewards: 1, newcomers: 1 });
     const [anna, , eve] = cluster.places as [NodePlace, NodePlace, NodePlace];
@@ -122,41 +109,6 @@ describe('a member who joins later', () => {
     expect(await answerOf(cluster, answer)).toMatchObject({
       value: { gist: expect.stringMatching(/^Eve joins/) },
     });
-  });
-
-  test('is proposed again if direct votes chose another proposal, and the first steward reads that', async () => {
-    const { cluster } = await startDirect('another is chosen', 5, {
-      stewards: STEWARDS,
-      newcomers: 1,
-    });
-    const [direct, anna, ben, cleo, eve] = cluster.places as [
-      NodePlace,
-      NodePlace,
-      NodePlace,
-      NodePlace,
-      NodePlace,
-    ];
-    await run(cluster, 1_000);
-    const ask = (at: NodePlace, method: string, asked: Json = {}) =>
-      answerOf(cluster, runMethod(nodeOf(at), method, asked));
-    const member = (account: string, name: string) => ({ kind: 'member', account, name });
-    expect(await ask(anna, 'council.propose', member(eve.did, 'Eve'))).toMatchObject({ ok: true });
-    await run(cluster, 3_000);
-    const other = member(ben.did, 'Benjamin');
-    expect(await ask(ben, 'council.propose', other)).toMatchObject({
-      status: 'vote_wanted',
-      reason: expect.stringMatching(/proposes: Eve joins.*"npm run node council vote \w{16}"/),
-    });
-    const chosen = await ask(ben, 'council.propose', { ...other, anyway: true });
-    if (!chosen.ok) throw new Error(chosen.reason);
-    await run(cluster, 3_000);
-    const { id } = chosen.value as { readonly id: string };
-    for (const each of [direct, cleo]) void nodeOf(each).council.vote(id as RecordId);
-    await run(cluster, 3_000);
-    const notChosen = [expect.stringMatching(/^Eve joins/)];
-    expect(await ask(anna, 'council.status')).toMatchObject({ value: { notChosen } });
-    expect(await ask(anna, 'council.propose', member(eve.did, 'Eve'))).toMatchObject({ ok: true });
-    expect(await ask(anna, 'council.status')).toMatchObject({ value: { notChosen: [] } });
   });
 
   test('waits if a notice has no room for so many', async () => {

@@ -1,7 +1,8 @@
 /** Ordering on whole nodes, one situation at a time: what stewards type, and what they read. */
 import { describe, expect, test } from 'vitest';
+import { createSigner } from '#reference/layers/records/signer.ts';
 import { TOPIC } from '#reference/sim/cluster.ts';
-import { answerOf, run, runUntil, startCluster } from '#test/support/clusters.ts';
+import { answerOf, run, startCluster } from '#test/support/clusters.ts';
 import { startMixed } from '#test/support/mixed.ts';
 import {
   ann,
@@ -121,12 +122,12 @@ describe('stewards who are never online together', () => {
 });
 
 describe('a steward who has signed nothing', () => {
-  const withoutCleo = async (seed: string, isDirect: (index: number) => boolean) => {
-    const layersOf = directWhere(isDirect);
-    const cluster = await startCluster(seed, 4, {
+  /** Cleo's node never runs. The nodes in `old` run the last release, whose proposals are binding ones in that case. */
+  const withoutCleo = async (seed: string, old = new Set<number>()) => {
+    const { cluster } = await startMixed(seed, 4, {
       stewards: 3,
       names: names.slice(0, 4),
-      layersOf,
+      isOld: (index) => old.has(index),
     });
     cluster.crash(cleo);
     await run(cluster, 2_000);
@@ -134,16 +135,13 @@ describe('a steward who has signed nothing', () => {
   };
 
   test('does not let the others split their votes', async () => {
-    const { cut, grant, vote, accepted, status, evidence } = await withoutCleo(
-      'absent',
-      () => false,
-    );
+    const { cut, grant, vote, accepted, status, evidence } = await withoutCleo('absent');
     const heal = cut([ann], [ben, dan]);
     const [one, other] = [await grant(ann, 200), await grant(ben, 300)];
     heal();
     expect(await accepted()).toEqual([0]);
     expect((await status(ann)).ordering).toMatchObject({
-      mode: 'undetermined',
+      mode: 'ordered',
       unannounced: ['cleo'],
     });
     await vote(ann, other);
@@ -152,11 +150,11 @@ describe('a steward who has signed nothing', () => {
   });
 
   test('does not make a checkpoint vanish that loses its number', async () => {
-    const { cluster, cut, propose, grant, accepted } = await withoutCleo('late', () => false);
+    const { cluster, cut, propose, grant, accepted } = await withoutCleo('late', new Set([ben]));
     cluster.pay(ann, ben, 1n);
     await run(cluster, 2_000);
     const heal = cut([ann], [ben, dan]);
-    // Both sides use their binding proposal. One of the two loses the number.
+    // Ben uses his binding proposal for the checkpoint.
     await propose(ben, { kind: 'checkpoint' });
     await grant(ann, 200);
     await grant(ben, 200);
@@ -164,22 +162,42 @@ describe('a steward who has signed nothing', () => {
     expect(await accepted(40_000)).toEqual([2]);
   });
 
-  test('can vote directly, and the others are told what it cannot see', async () => {
-    const { cluster, at, grant, accepted, lines } = await withoutCleo(
-      'old',
-      (index) => index === cleo,
-    );
+  test('does not block a number for which the others have used up their binding proposals', async () => {
+    const old = new Set<number>([ann, ben]);
+    const { cluster, cut, grant, vote, accepted, evidence } = await withoutCleo('used up', old);
+    const heal = cut([ann], [ben, dan]);
     await grant(ann, 200);
-    const hidden = await grant(ann, 300);
-    await cluster.start(cleo);
-    await runUntil(cluster, () => at(cleo).council.view().open.length > 0);
-    void at(cleo).council.vote(at(cleo).council.view().open[0]!.record.id);
-    expect(await accepted()).toEqual([1]);
-    expect(await lines(ben)).toMatch(/only one vote for a number: cleo/);
-    expect(await lines(ben)).toContain(
-      `${hidden.slice(0, 16)} is hidden from earlier versions, so cleo must upgrade`,
-    );
+    await grant(ben, 300);
+    heal();
+    old.clear();
+    for (const steward of [ann, ben]) {
+      cluster.crash(steward);
+      await cluster.start(steward);
+    }
+    await run(cluster, 10_000);
+    const id = await grant(ann, 400);
+    await run(cluster, 1_000);
+    await vote(ben, id);
+    expect([await accepted(), evidence()]).toEqual([[1], []]);
   });
+
+  test.each([ann, ben])(
+    'does not keep steward %i on the last release from replacing a key with the other',
+    async (index) => {
+      const { cluster, at, propose, vote, accepted, evidence } = await withoutCleo(
+        'steps',
+        new Set([index]),
+      );
+      cluster.pay(dan, ann, 5n);
+      await run(cluster, 1_000);
+      const account = createSigner(new Uint8Array(32).fill(7)).did;
+      const id = await propose(ann, { kind: 'replace', replaces: 'dan', account });
+      await run(cluster, 1_000);
+      await vote(ben, id);
+      expect([await accepted(), evidence()]).toEqual([[4], []]);
+      expect(at(dan).council.replacements()).toMatchObject([{ step: 'done' }]);
+    },
+  );
 });
 
 describe('split direct votes', () => {
@@ -218,7 +236,7 @@ describe('split direct votes', () => {
   test('are reopened when every steward has agreed', async () => {
     const { ids, at, ask, vote, lines, accepted } = await split('2:2', [ann, ben, cleo, dan]);
     expect(await lines(ann)).toMatch(/undecidable.*council reopen/s);
-    const warning = expect.stringMatching(/hidden certificate.*equivocation/);
+    const warning = expect.stringMatching(/hidden certificate/);
     expect(await ask(ann, 'reopen')).toMatchObject({
       status: 'reopen_unconfirmed',
       reason: warning,

@@ -8,17 +8,20 @@ import { noticeOf, NO_DISPUTE } from '#reference/layers/council/notices.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
 import { TOPIC } from '#reference/sim/cluster.ts';
-import { answerOf, run } from '#test/support/clusters.ts';
+import { answerOf, run, startCluster } from '#test/support/clusters.ts';
 import { createLiar } from '#test/support/liar.ts';
-import { ann, ben, cleo, dan, eve, start } from '#test/support/stewards.ts';
+import { ann, ben, cleo, dan, eve, names, over } from '#test/support/stewards.ts';
 
 const content = referenceLayers.content();
 const newKey = createSigner(new Uint8Array(32).fill(7)).did;
 
-/** Dan has announced ordering. From then on he signs what the test says. */
-const withLiar = async (seed: string) => {
-  const stewards = await start(seed, 5, 4);
-  const { cluster, at, propose, vote } = stewards;
+/** Dan has announced ordering. From then on he signs what the test says. The `absent` stewards have signed nothing. */
+const withLiar = async (seed: string, absent: readonly number[] = []) => {
+  const cluster = await startCluster(seed, 5, { stewards: 4, names });
+  for (const steward of absent) cluster.crash(steward);
+  await run(cluster, 5_000);
+  const stewards = { cluster, ...over(cluster) };
+  const { at, propose, vote } = stewards;
   const place = cluster.places[dan]!;
   const held = [...place.exported(COUNCIL_TOPIC)].map((line) => JSON.parse(line) as SignedRecord);
   let last = held.findLast(({ author }) => author === place.did)!;
@@ -131,8 +134,11 @@ test('by approving the motions of nodes, so that they stay on the agenda', async
   await run(cluster, 5_000);
   const motions = [ann, ben, cleo].map((steward) => at(steward).council.view().open[0]!.record.id);
   for (const [index, id] of motions.entries()) forgeVote('by_person', index, id);
-  for (const heal of heals) heal();
-  await run(cluster, 40_000, 500);
+  // Ann is linked last, so her checkpoint loses.
+  for (const heal of heals.toReversed()) {
+    heal();
+    await run(cluster, 20_000, 500);
+  }
   const { replacements, passedOver } = await status(ann);
   expect([replacements[0]?.step, passedOver.length]).toEqual(['done', 2]);
   // A node goes on proposing, although its own motion has lost.
@@ -142,10 +148,8 @@ test('by approving the motions of nodes, so that they stay on the agenda', async
   const later = records.filter(
     ({ kind, body }) => kind === 'icn/proposal/1' && body.number > 2 && body.epoch > 0,
   );
-  const losers = at(ann)
-    .council.view()
-    .dropped.map(({ record }) => record.author);
-  expect(later.filter(({ author }) => losers.includes(author))).not.toEqual([]);
+  expect(passedOver.map(({ by }) => by)).toContain('ann');
+  expect(later.map(({ author }) => author)).toContain(at(ann).did);
 });
 
 test.each(['alone', 'with all'])(
@@ -183,3 +187,18 @@ test.each(['alone', 'with all'])(
     expect(await accepted(60_000)).toEqual([2]);
   },
 );
+
+test('by copying a replacement, and withdrawing the copy that the stewards have approved', async () => {
+  const { cluster, at, ask, status, forgeProposal, forgeVote } = await withLiar('copy', [cleo]);
+  const replaces = at(eve).did;
+  const notice = noticeOf(content, TOPIC, replaces, { replaces, account: newKey });
+  await answerOf(cluster, at(ann).council.propose(notice));
+  const copy = forgeProposal(0, notice);
+  await run(cluster, 1_000);
+  for (const steward of [ann, ben]) await answerOf(cluster, at(steward).council.vote(copy));
+  forgeVote('withdrawal', 0, copy);
+  await run(cluster, 1_000);
+  expect((await status(ben)).open).toMatchObject([{ by: 'ann', votes: { length: 2 } }]);
+  const list = { kind: 'stewards', stewards: names, quorum: 4, anyway: true };
+  expect(await ask(ben, 'propose', list)).toMatchObject({ status: 'decision_invalid' });
+});

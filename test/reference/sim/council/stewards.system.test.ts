@@ -12,14 +12,14 @@ import { itSampled } from '#test/support/variants.ts';
 
 const typed = (words: string) => inProcessOf({ node: sim, reportFailure })(...words.split(' '));
 
-/** All deeds begin at once. */
+/** A deed without `atMs` begins at once. */
 const play = (
   stewards: Partial<CouncilPlan>,
-  deeds: readonly FaultAction[],
+  deeds: readonly (FaultAction & { readonly atMs?: number })[],
   canary?: string,
 ): Promise<SimulationReport> => {
   const council = { honest: 4, liars: 0, absent: [], sessionMs: undefined, ...stewards };
-  const actions = deeds.map((deed) => ({ atMs: 0, nemesis: 'council', deed }));
+  const actions = deeds.map(({ atMs = 0, ...deed }) => ({ atMs, nemesis: 'council', deed }));
   const layers = canary ? canaries[canary]!.plant!(referenceLayers) : referenceLayers;
   const plan = {
     seed: 'by hand',
@@ -102,23 +102,6 @@ describe('the council decides', () => {
     const report = await play({ honest: 3, sessionMs: 3_000 }, [grant(0, [1, 2])]);
     expect(report).toMatchObject({ verdict: 'held', council: { certificates: 2 } });
   });
-
-  it.each([
-    ['never starts', { honest: 3, absent: [2] }, [grant(0, []), grant(1, [])]],
-    [
-      'then only announces itself',
-      { honest: 3, liars: 1 },
-      [betray('announce'), grant(0, []), grant(1, []), grant(2, [])],
-    ],
-  ])(
-    'with a second proposal, if all proposals are used up and one steward %s',
-    async (_, stewards, deeds) => {
-      expect(await play(stewards, deeds)).toMatchObject({
-        verdict: 'held',
-        council: { certificates: 1, proposedTwice: 1 },
-      });
-    },
-  );
 });
 
 describe('a scenario', () => {
@@ -135,7 +118,6 @@ describe('a scenario', () => {
 
   itSampled([
     ['old-ballots', { reopened: 1 }],
-    ['one-direct-vote', { liars: 1 }],
     ['one-witness', { restored: 1 }],
     ['old-key', { replaced: 1 }],
   ])('catches the canary %s, and the same run holds without it', async (name, council) => {
@@ -159,7 +141,7 @@ describe('a scenario', () => {
     expect(council.withdrawn).toBeGreaterThan(0);
   });
 
-  it.each(['stewards 3 scenario unannounced', 'stewards 3 scenario restart'])(
+  it.each(['stewards 1 scenario withdraw', 'stewards 3 scenario restart'])(
     'is refused in "%s"',
     async (words) => expect((await typed(words)).code).toBe(64),
   );
@@ -177,6 +159,28 @@ describe('a withdrawn proposal', () => {
       council: { withdrawn: 1, certificates: 1 },
     });
     expect(lawsIn(await play({}, deeds, 'no-withdrawal'))).toEqual(['safe']);
+  });
+});
+
+describe('a steward who has approved the replacement of a key', () => {
+  const matter = { kind: 'replace', old: 4 } as const;
+  const list = { kind: 'stewards', places: [0, 1, 2, 3, 4] } as const;
+  const deeds = [
+    { do: 'propose', matter, by: [0], approvers: [1], afterMs: 0 },
+    { atMs: 3_000, do: 'propose', matter: list, by: [1], approvers: [2, 3], afterMs: 0 },
+  ] as const;
+
+  it('does not elect that key, and the audit finds one who does', async () => {
+    expect(await play({}, deeds)).toMatchObject({ verdict: 'held', council: { certificates: 1 } });
+    expect(lawsIn(await play({}, deeds, 'old-key'))).toEqual(['safe']);
+  });
+
+  it('elects it after the replacement is withdrawn', async () => {
+    const withdrawal = { atMs: 2_000, do: 'withdraw', node: 0, matter } as const;
+    expect(await play({}, [...deeds, withdrawal])).toMatchObject({
+      verdict: 'held',
+      council: { withdrawn: 1, certificates: 2 },
+    });
   });
 });
 
