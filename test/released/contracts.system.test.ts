@@ -4,6 +4,12 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { releasedFolder, releasedModule } from '#test/support/released.ts';
 
+/** What was removed on purpose, as the changelog says. */
+const REMOVED = {
+  ABSTENTIONS: ['others_vote', 'equivocation'],
+  VOTING_MODES: ['ordered', 'undetermined', 'direct'],
+};
+
 it('the lists of the release have lost nothing', async () => {
   const names = readdirSync(join(releasedFolder(), 'reference/contracts'))
     .filter((name) => name.endsWith('.ts'))
@@ -14,6 +20,7 @@ it('the lists of the release have lost nothing', async () => {
   const lists = Object.entries(then).filter(([, value]) => Array.isArray(value));
   expect(lists).not.toEqual([]);
   for (const [name, list] of lists) {
-    expect({ name, list: now[name] }).toEqual({ name, list: expect.arrayContaining(list) });
+    const kept = [...(now[name] ?? []), ...(REMOVED[name] ?? [])];
+    expect({ name, list: kept }).toEqual({ name, list: expect.arrayContaining(list) });
   }
 });

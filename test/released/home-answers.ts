@@ -39,6 +39,12 @@ export const expectAnswers = async (home: string, recorded: HomeAnswers): Promis
         if (Number(gave) > 0 && givenBack === gave) then[at].state = 'settled';
       }
     }
+    if (question === 'council status') {
+      // These fields were about stewards who cannot order.
+      delete then.suspended;
+      delete then.ordering?.earlier;
+      delete then.ordering?.withoutWithdrawals;
+    }
     expect({ question, answer: now }).toMatchObject({ question, answer: then });
   }
   // The export of the first release lacks the council's records, which stand before those of the ledger.

@@ -15,6 +15,16 @@ const pathsIn = (value: unknown, way: string): readonly string[] => {
 /** The path of every field, such as `.result.accounts[].did`. A name that is a DID or a record id is `*`. */
 export const namesIn = (value: unknown): readonly string[] => [...new Set(pathsIn(value, ''))];
 
-/** The names of `then` that `now` lacks. */
+/** The fields of `council status` and the words of `sim` that were removed on purpose, as the changelog says. */
+const REMOVED = [
+  '.result.open[].hiddenFrom',
+  '.result.suspended',
+  '.result.ordering.earlier',
+  '.result.ordering.withoutWithdrawals',
+  'unannounced',
+  'one-direct-vote',
+];
+
+/** The names of then that are missing now, unless they were removed on purpose. */
 export const lost = (then: readonly string[], now: readonly string[]): readonly string[] =>
-  then.filter((name) => !now.includes(name));
+  then.filter((name) => !now.includes(name) && !REMOVED.includes(name));

@@ -93,7 +93,7 @@ const RARE: { readonly [command: string]: readonly string[] } = {
   topics: typed<ResultOf<'gossip.topics'>>('outdated'),
   'ledger merge-report': typed<ResultOf<'ledger.merge.report'>>('id', 'status'),
   'quarantine release': typed<ResultOf<'ledger.quarantine.release'>>('key', 'released'),
-  'council status': typed<ResultOf<'council.status'>>('missing', 'reason', 'by', 'state', 'votes', 'abstention', 'why', 'name', 'replaces', 'account', 'number', 'step', 'left', 'movable', 'proposals', 'steward', 'records', 'isRecent', 'needed', 'timestamp', 'hiddenFrom', 'warning', 'isRefused', 'proposal'), // prettier-ignore
+  'council status': typed<ResultOf<'council.status'>>('missing', 'reason', 'by', 'state', 'votes', 'abstention', 'why', 'name', 'replaces', 'account', 'number', 'step', 'left', 'movable', 'proposals', 'steward', 'records', 'isRecent', 'needed', 'timestamp', 'warning', 'isRefused', 'proposal'), // prettier-ignore
   'council waiting': typed<ResultOf<'council.waiting'>>('did', 'fingerprint', 'name', 'flags'),
   'council vote': typed<ResultOf<'council.vote'>>('id', 'proposal', 'gist', 'peers', 'notes'),
   'council withdraw': typed<ResultOf<'council.withdraw'>>('id', 'proposal', 'gist', 'peers', 'notes'), // prettier-ignore

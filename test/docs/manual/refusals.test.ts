@@ -119,7 +119,6 @@ const NO_REFUSALS: Words = [
   'delivery_dropped',
   'request_held',
   // The caller drops the status, or passes on only the reason.
-  'announced',
   'inbox_full',
   'liars_too_many',
   'payment_malformed',

@@ -54,7 +54,7 @@ const proposalWords: OptionSpec = {
   shown: { value: 'TEXT', summary: 'currency: how people write it, such as €' },
   anyway: {
     summary:
-      'proposes even if another proposal waits for your vote, or a ruling moves more than the disputed entry',
+      'proposes even if a ruling moves more than the disputed entry, or a list has a key that is being replaced',
   },
 };
 
