@@ -86,12 +86,12 @@ export const createAutomaticVotes = (options: AutomaticVotesOptions): AutomaticV
   };
 
   /**
-   * The delay before the approval of a checkpoint. A Byzantine steward could take every certificate
-   * number with a new checkpoint. So while other decisions wait, the approval waits too: one `BACKOFF_MS` for each
-   * checkpoint that was certified in a row.
+   * The delay before the approval of a checkpoint. A Byzantine steward could take every certificate number with a new
+   * checkpoint. So while other decisions wait, the approval waits too: one `BACKOFF_MS` for each checkpoint that was
+   * certified in a row.
    */
   const backoffMs = (proposal: ProposalView): number => {
-    if (!settledBy(proposal.record.body.decision)) return 0;
+    if (ordering.signsDirectly() || !settledBy(proposal.record.body.decision)) return 0;
     const { accepted } = council;
     const inARow =
       accepted.length - 1 - accepted.findLastIndex(({ decision }) => !settledBy(decision));

@@ -99,7 +99,7 @@ export const createOrdering = ({ self, ...options }: OrderingOptions): OrderingO
           .prevotes.flatMap(({ steward, value }) => (value === record.id ? steward : [])),
       ]);
 
-  // --- Who may sign a binding proposal -----------------------------------------------------------
+  // --- Who may sign a binding proposal ----------------------------------------------------------
 
   /**
    * Whether honest nodes can disagree for a long time about a candidate. Some may lack its withdrawal, and some do not
