@@ -25,6 +25,8 @@ import { notFollowed, type Checks } from './validity.ts';
 
 /** By how much each checkpoint that was certified in a row delays the next, while other decisions wait. */
 const BACKOFF_MS = 1_000;
+/** The pause before the vote of a sole steward's node, in which the command that has proposed can vote by itself. */
+const PAUSE_MS = 1_000;
 
 export interface AutomaticVotesOptions extends TimerOptions {
   readonly council: CouncilLayer;
@@ -91,7 +93,7 @@ export const createAutomaticVotes = (options: AutomaticVotesOptions): AutomaticV
    * certified in a row.
    */
   const backoffMs = (proposal: ProposalView): number => {
-    if (ordering.signsDirectly() || !settledBy(proposal.record.body.decision)) return 0;
+    if (!settledBy(proposal.record.body.decision)) return 0;
     const { accepted } = council;
     const inARow =
       accepted.length - 1 - accepted.findLastIndex(({ decision }) => !settledBy(decision));
@@ -99,7 +101,8 @@ export const createAutomaticVotes = (options: AutomaticVotesOptions): AutomaticV
   };
 
   /** The monotonic time at which this node votes for a proposal, unless it has a reason to abstain. */
-  const dueAt = (proposal: ProposalView): number => current.at + backoffMs(proposal);
+  const dueAt = (proposal: ProposalView): number =>
+    ordering.signsDirectly() ? seenAt(proposal) + PAUSE_MS : current.at + backoffMs(proposal);
 
   const abstention: AutomaticVotes['abstention'] = (proposal) => {
     const { decision } = proposal.record.body;
