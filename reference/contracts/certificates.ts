@@ -302,7 +302,7 @@ export interface CouncilView {
       }
     | undefined;
   readonly next: Council['next'];
-  /** The steward whose node is the first to propose what results from a notice. Each further one waits a turn longer. */
+  /** The steward whose node first proposes what results from a notice. Each further one waits a turn longer. */
   readonly onTurn: Did | undefined;
   readonly open: readonly OpenProposal[];
   /** This steward's recent proposals that will not be certified. */
@@ -337,8 +337,8 @@ export interface NodeCouncil {
    */
   checkpoint(decided: readonly RecordId[]): Outcome<Checkpoint, ProposeStatus>;
   /**
-   * Proposes a decision, and resolves with the id to vote for. With several stewards, that is the id of an equal open proposal
-   * if there is one.
+   * Proposes a decision, and resolves with the id to vote for. With several stewards, that is the id of an equal open
+   * proposal if there is one.
    */
   propose(decision: Decision): Promise<Outcome<RecordId, ProposeStatus | HomeStatus>>;
   /**

@@ -35,8 +35,8 @@ export interface CouncilSettings {
   /** With 1, the node votes automatically for checkpoints that it has verified. With 0, people vote. Default: 1. */
   readonly councilVotes: number;
   /**
-   * The length of a turn. The stewards' nodes take turns to propose what results from a notice, so that usually only one
-   * of them does. Default: 500.
+   * The length of a turn. The stewards' nodes take turns to propose what results from a notice, so that usually only
+   * one of them does. Default: 500.
    */
   readonly councilTurnMs: number;
 }

@@ -3,9 +3,9 @@
  * the decisions about entries in that currency: checkpoints, which make entries final and so decide forks, and rulings,
  * which end a dispute and move balances.
  *
- * An ordinary checkpoint or ruling applies only to the founding currencies, because a node that does not follow an added
- * one would wait for its entries for ever. So a notice carries the decision: `{"currency": "eur", "decision": {...}}`.
- * It has room for 50 heads of a checkpoint, or 20 lines of a ruling (see `notices.ts`).
+ * An ordinary checkpoint or ruling applies only to the founding currencies, because a node that does not follow an
+ * added one would wait for its entries for ever. So a notice (see `notices.ts`) carries the decision:
+ * `{"currency": "eur", "decision": {...}}`. It has room for 50 heads of a checkpoint, or 20 lines of a ruling.
  */
 import * as z from 'zod';
 import type { Certified, Decision } from '#contracts/certificates.ts';

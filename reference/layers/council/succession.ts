@@ -147,7 +147,7 @@ export const createSuccession = (options: SuccessionOptions): Succession => {
     ...addedSteps().map(decisionOf),
   ];
 
-  /** The text by which decisions are compared. It ignores `dispute`, because a step is the same with and without one. */
+  /** The text by which decisions are compared. It ignores `dispute`, which does not change what a step does. */
   const textOf = (decision: Decision): string | undefined => {
     const text = content.canonicalize(
       decision.kind === 'ruling' ? { ...decision, dispute: NO_DISPUTE } : decision,

@@ -54,7 +54,7 @@ export interface Audit {
   keyOf(decision: Decision): string;
   /** The numbers for which an honest steward has signed a second binding proposal. */
   readonly proposedTwice: ReadonlySet<number>;
-  /** Whether a steward's node holds a withdrawal that the author of a proposal has signed later, for it or an equal one. */
+  /** Whether a steward's node holds a later withdrawal by a proposal's author, of it or of an equal proposal. */
   holdsWithdrawal(steward: Did, proposal: RecordId): boolean;
   /** By the key of its decision, each proposal that an honest steward has withdrawn. */
   readonly withdrawn: ReadonlyMap<string, RecordId>;
@@ -94,7 +94,7 @@ export const createAudit = ({ cluster, content, report }: AuditOptions): Audit =
   const approvers = new Map<string, Set<Did>>();
   /** By number, the honest stewards who have agreed to reopen it. */
   const reopeners = new Map<number, Set<Did>>();
-  /** By honest steward and epoch, the proposals of a replacement that she has approved, and equal ones that she knows. */
+  /** By honest steward and epoch, the replacements that she has approved, and equal motions that she knows. */
   const replacing = new Map<string, Set<Proposal>>();
   /** By epoch, the motions of honest people. */
   const motions = new Map<number, Set<Proposal>>();

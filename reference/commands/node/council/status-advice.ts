@@ -1,6 +1,6 @@
 /**
- * The advice of `node council status`: which stewards are awaited, and the safest way out of split
- * votes. The stewards' certificates are numbered, and a "number" here is the place of one in that sequence.
+ * The advice of `node council status`: which stewards are awaited, and the safest way out of split votes. The
+ * stewards' certificates are numbered, and a "number" here is the place of one in that sequence.
  */
 import type { ResultOf } from '#reference/operations/methods.ts';
 import { short } from '#reference/operations/shared/phrases.ts';

@@ -1,6 +1,6 @@
 /**
- * Collects the records of ordering, and reads the ballots (prevotes and precommits) for the next certificate number from
- * them. The consensus algorithm in rounds.ts decides from the ballots.
+ * Collects the records of ordering, and reads the ballots (prevotes and precommits) for the next certificate number
+ * from them. The consensus algorithm in rounds.ts decides from the ballots.
  */
 import type { Did } from '#contracts/identifiers.ts';
 import { tagOf, type Step } from '#contracts/ordering.ts';
