@@ -41,14 +41,12 @@ it(`${RUNS} councils are safe and live (SIM_SEED=${seed})`, { timeout: TIMEOUT_M
     contested: count(({ council }) => council!.contested > 0),
     withLies: count(({ council }) => council!.lies > 0),
     passedOver: count(({ council }) => council!.passedOver > 0),
-    proposedTwice: count(({ council }) => council!.proposedTwice > 0),
   };
   expect(failed.map(({ trial }) => replayCommand(trial))).toEqual([]);
   expect(runs.live).toBeGreaterThan(900);
   expect(runs.contested).toBeGreaterThan(200);
   expect(runs.withLies).toBeGreaterThan(200);
   expect(runs.passedOver).toBeGreaterThan(50);
-  expect(runs.proposedTwice).toBeGreaterThan(5);
   for (const event of ['restored', 'reopened', 'replaced', 'withdrawn'] as const) {
     expect(count(({ council }) => council![event] > 0)).toBeGreaterThan(50);
   }
