@@ -37,11 +37,13 @@ const NO_PROPOSAL = '0'.repeat(64) as RecordId;
 /** With this index, the announcement also states that the node supports withdrawals. */
 const ANNOUNCEMENT_EPOCH = epochOf({ step: 'announcement', index: 1 });
 
+/** The options of `createOrdering`. `self` is the member whose node this is. */
 export interface OrderingOptions extends AgendaOptions {
   readonly self: Did;
   readonly chain: Chain;
 }
 
+/** Ordering, with the functions that only the council layer calls. */
 export interface OrderingOfRecords extends Ordering {
   /**
    * Adds a record. The caller must pass every record that the chain has accepted as new, once and after `chain.add`.
@@ -51,6 +53,7 @@ export interface OrderingOfRecords extends Ordering {
   isExcused(evidence: CouncilEvidence): boolean;
 }
 
+/** Makes the ordering of one node. It starts without records. */
 export const createOrdering = ({ self, ...options }: OrderingOptions): OrderingOfRecords => {
   const { chain } = options;
   const agenda = createAgenda(options);
