@@ -200,6 +200,40 @@ describe('a steward who has signed nothing', () => {
   );
 });
 
+test('a direct vote for a withdrawn proposal blocks two stewards until they reopen', async () => {
+  let isUpgraded = false;
+  const { cluster } = await startMixed('withdrawn', 2, {
+    stewards: 2,
+    names: names.slice(0, 2),
+    isOld: (index) => index === ann && !isUpgraded,
+    layersOf: directWhere(() => !isUpgraded),
+  });
+  const { at, ask, cut, grant, vote, withdraw, lines, accepted, evidence } = over(cluster);
+  await run(cluster, 2_000);
+  const grants = cluster.cooperative.genesis.grants.slice(0, 1);
+  const { value: first } = await answerOf(
+    cluster,
+    at(ann).council.propose({ kind: 'grant', grants }),
+  );
+  await run(cluster, 1_000);
+  const heal = cut([ann], [ben]);
+  await vote(ben, first);
+  await withdraw(ann, first);
+  isUpgraded = true;
+  for (const steward of [ann, ben]) cluster.crash(steward);
+  heal();
+  for (const steward of [ann, ben]) await cluster.start(steward);
+  await run(cluster, 10_000);
+
+  const id = await grant(ann, 300);
+  await run(cluster, 1_000);
+  await vote(ben, id);
+  expect(await lines(ann)).toMatch(/earlier votes block number 1.*council reopen/s);
+  for (const steward of [ann, ben]) await ask(steward, 'reopen', { anyway: true });
+  expect([await accepted(), evidence()]).toEqual([[1], []]);
+  expect(await lines(ben)).toMatch(/^last .*300\.00/m);
+});
+
 describe('split direct votes', () => {
   /** Ann and Ben vote against the others. Then those in `upgraded` can order. */
   const split = async (
