@@ -64,6 +64,11 @@ export const tagOf = (epoch: number): Tag | undefined => {
   return step && { step, index: epoch % EPOCHS_PER_STEP };
 };
 
+/** How the stewards vote. Several stewards order their decisions, and a sole steward signs them directly. */
+export const VOTING_MODES = ['ordered', 'direct'] as const;
+/** One of `VOTING_MODES`. */
+export type VotingMode = (typeof VOTING_MODES)[number];
+
 /** A record of the council that this steward should sign. */
 export type CouncilDraft =
   | { readonly kind: 'icn/proposal/1'; readonly body: ProposalBody }
@@ -111,8 +116,7 @@ export interface Awaited {
 
 /** The state of ordering for the next number. */
 export interface OrderingView {
-  /** Several stewards order their decisions. A sole steward signs them directly. */
-  readonly mode: 'ordered' | 'direct';
+  readonly mode: VotingMode;
   /** The other stewards of whom this node has no record of ordering. */
   readonly unannounced: readonly Did[];
   /** The stewards who have used their binding vote for this number. */

@@ -7,7 +7,7 @@ import { releasedFolder, releasedModule } from '#test/support/released.ts';
 /** What was removed on purpose, as the changelog says. */
 const REMOVED = {
   ABSTENTIONS: ['others_vote', 'equivocation'],
-  VOTING_MODES: ['ordered', 'undetermined', 'direct'],
+  VOTING_MODES: ['undetermined'],
 };
 
 it('the lists of the release have lost nothing', async () => {
