@@ -29,9 +29,9 @@ describe.skipIf(absent !== undefined)('five hosts without mDNS', () => {
     await Promise.all(all.map((person) => person.start()));
     const [, addressOfBen] = await ben.node().said(/listening at (\S+)/);
     await eve.type(`dial ${addressOfBen}`);
-    await dan.node().said(/linked with ben/);
-    await dan.node().said(/linked with cleo/);
-    await cleo.node().said(/linked with ben/);
+    // A node dials three of the four others, chosen at random, so no particular link is certain.
+    await dan.node().said(/(linked with (ben|cleo|eve).*){2}/s);
+    await cleo.node().said(/linked with (ben|eve)/);
 
     await Promise.all([ann, dan].map((person) => person.type('stop')));
     await dan.node().ended;
