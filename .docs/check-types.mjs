@@ -1,32 +1,13 @@
 /**
- * `node check-types.mjs FOLDER...` checks the types of the projects in these folders. They import most of the kit, which
- * `tsc` would check again for each of them. So this leaves out the files of the kit's own `tsconfig.json`.
+ * `node check-types.mjs FOLDER...` checks the types of the projects in these folders, with TypeScript 7. The compiler
+ * is started by its path, because version 6 has a command `tsc` too, and npm links either of the two.
  */
-import { dirname, resolve } from 'node:path';
-import ts from 'typescript';
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
 
-/** @param {string} folder */
-const projectIn = (folder) => {
-  const project = ts.getParsedCommandLineOfConfigFile(resolve(folder, 'tsconfig.json'), undefined, {
-    ...ts.sys,
-    onUnRecoverableConfigFileDiagnostic() {},
-  });
-  if (!project) throw new Error(`${folder} has no tsconfig.json`);
-  return project;
-};
-
-const ofKit = new Set(projectIn(dirname(import.meta.dirname)).fileNames);
+const TSC = join(import.meta.dirname, '../node_modules/typescript/bin/tsc');
 
 for (const folder of process.argv.slice(2)) {
-  const project = projectIn(folder);
-  const { fileNames, options } = project;
-  const host = ts.createCompilerHost(options);
-  const program = ts.createProgram(fileNames, options, host);
-  const own = program.getSourceFiles().filter(({ fileName }) => !ofKit.has(fileName));
-  const found = ts.sortAndDeduplicateDiagnostics([
-    ...ts.getConfigFileParsingDiagnostics(project),
-    ...own.flatMap((file) => ts.getPreEmitDiagnostics(program, file)),
-  ]);
-  process.stdout.write(ts.formatDiagnostics(found, host));
-  if (found.length > 0) process.exitCode = 1;
+  const { status } = spawnSync(process.execPath, [TSC, '--project', folder], { stdio: 'inherit' });
+  if (status !== 0) process.exitCode = 1;
 }

@@ -21,12 +21,13 @@ const EXTERNAL = [
   '@chainsafe/*',
   '@fails-components/webtransport',
   '@opentelemetry/*',
+  '@typescript/typescript6',
   'classic-level',
   'esbuild',
   'open',
   'prettier',
   'tsx',
-  'typescript',
+
   'vitest',
 ];
 
@@ -91,12 +92,12 @@ const atFirstCall = {
 const requiredCompiler = {
   name: 'required compiler',
   setup(build) {
-    const [filter, namespace] = [/^typescript$/, 'required'];
+    const [filter, namespace] = [/^@typescript\/typescript6$/, 'required'];
     build.onResolve({ filter }, ({ path: name, kind }) =>
       kind === 'import-statement' ? { path: name, namespace } : undefined,
     );
     build.onLoad({ filter, namespace }, () => ({
-      contents: "module.exports = require('typescript');",
+      contents: "module.exports = require('@typescript/typescript6');",
     }));
   },
 };

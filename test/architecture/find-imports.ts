@@ -1,7 +1,7 @@
 /** Finds the imports of a source file in all their forms, and resolves each to a file of the kit or to a module. */
 import { createRequire, isBuiltin } from 'node:module';
 import { join, posix, relative } from 'node:path';
-import ts from 'typescript';
+import ts from '@typescript/typescript6';
 import { ROOT } from '#start/built.mjs';
 import { CLONE_FILES } from '#test/support/clone-files.ts';
 

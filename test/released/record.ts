@@ -8,7 +8,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { mock } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import ts from 'typescript';
+import ts from '@typescript/typescript6';
 import { cleanUp, inProcessOf, resultOf, temporary } from '#test/support/command.ts';
 import {
   ownedHome,

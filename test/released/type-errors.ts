@@ -1,6 +1,6 @@
 /** Checks the types of a few files. A run alone would not do: it ignores `import type`. */
 import { join, relative } from 'node:path';
-import ts from 'typescript';
+import ts from '@typescript/typescript6';
 
 /** The errors in these files of a project, by its `tsconfig.json`. Files that they import are read, but not checked. */
 export const typeErrors = (project: string, names: readonly string[]): readonly string[] => {

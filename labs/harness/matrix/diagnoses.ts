@@ -4,7 +4,7 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import ts from 'typescript';
+import ts from '@typescript/typescript6';
 import type { Check } from '#checkpoint';
 import { ROOT } from '#start/built.mjs';
 import { type Mutants, NO_RESULT } from './mutant.ts';

@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import ts from 'typescript';
+import ts from '@typescript/typescript6';
 import type { Lab } from '#labs/catalog.ts';
 import type { Check, Place } from '#checkpoint';
 import type { Edit } from '../grading/subject.ts';

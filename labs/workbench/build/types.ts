@@ -3,7 +3,7 @@
  * files on disk, and includes every file that the service reads.
  */
 import { join, relative } from 'node:path';
-import ts from 'typescript';
+import ts from '@typescript/typescript6';
 import { readOptions } from '../../harness/commands/verdict/compiler-options.ts';
 import { ROOT } from '../../../reference/start/bundle.mjs';
 import { importableFiles } from '../grader/kit-files.ts';

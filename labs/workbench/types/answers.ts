@@ -2,7 +2,7 @@
  * Answers the requests of the workbench's editor, such as for type errors or completions, with TypeScript's language
  * service.
  */
-import ts from 'typescript';
+import ts from '@typescript/typescript6';
 import { isTestFile } from '../../harness/context/own-tests.ts';
 import type { Texts } from '../grader/protocol.ts';
 import { problemsOf } from './problems.ts';

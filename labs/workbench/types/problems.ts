@@ -1,7 +1,7 @@
 /**
  * Lists the type errors of one file for the workbench. Common mistakes get the same explanations as in the terminal.
  */
-import ts from 'typescript';
+import ts from '@typescript/typescript6';
 import { clearestOf } from '../../harness/commands/verdict/mistakes/diagnostics.ts';
 import { mistakeIn } from '../../harness/commands/verdict/mistakes/mistakes.ts';
 import type { TypeProblem } from './protocol.ts';

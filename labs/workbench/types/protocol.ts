@@ -2,7 +2,7 @@
  * The types of the calls from the workbench's editor to its TypeScript worker. Positions count UTF-16 code units from
  * the start of a file.
  */
-import type { CompilerOptions } from 'typescript';
+import type { CompilerOptions } from '@typescript/typescript6';
 import type { Texts } from '../grader/protocol.ts';
 
 /** The path of each file of the kit begins with this. A learner's file has a relative path. */

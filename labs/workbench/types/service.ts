@@ -1,5 +1,5 @@
 /** Creates TypeScript's language service for the workbench. It gets all files through the function `read`. */
-import ts from 'typescript';
+import ts from '@typescript/typescript6';
 import { KIT } from './protocol.ts';
 
 export const createService = (

@@ -2,7 +2,7 @@
  * Writes a schedule that the learner has played in the workbench into the text of `answers.ts`, and leaves everything
  * else in it as it is.
  */
-import ts from 'typescript';
+import ts from '@typescript/typescript6';
 import type { WrittenAnswer } from './protocol.ts';
 
 const quoted = (text: string): string =>

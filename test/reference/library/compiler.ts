@@ -1,7 +1,7 @@
 /** One program of the TypeScript compiler for all that is checked about the library: its source, and code that uses it. */
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import ts from 'typescript';
+import ts from '@typescript/typescript6';
 import { ROOT } from '#start/built.mjs';
 import { examples } from './examples.ts';
 

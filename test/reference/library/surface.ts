@@ -2,7 +2,7 @@
  * The public surface of a library path as text: each export, and below it each member with its type, as TypeScript prints
  * them. Equal surfaces have equal texts, however the source is written.
  */
-import ts from 'typescript';
+import ts from '@typescript/typescript6';
 import { checker, exportsOf, LIBRARY } from './compiler.ts';
 
 const { NoTruncation, UseSingleQuotesForStringLiteralType, InTypeAlias } = ts.TypeFormatFlags;

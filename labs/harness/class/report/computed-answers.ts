@@ -3,7 +3,7 @@
  * the question. The file is run with the questions of other students, in the sandbox of the grader.
  */
 import path from 'node:path';
-import ts from 'typescript';
+import ts from '@typescript/typescript6';
 import type { Check } from '#checkpoint';
 import type { Lab } from '#labs/catalog.ts';
 import { questionsSeed } from '../../context/class-file.ts';

@@ -6,7 +6,7 @@
  * changes that fingerprint, but it changes only a few of the piece's n-grams: its short sequences of syntax.
  */
 import { createHash } from 'node:crypto';
-import ts from 'typescript';
+import ts from '@typescript/typescript6';
 
 /** A function or a statement. */
 export interface Piece {

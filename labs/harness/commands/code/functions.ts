@@ -4,7 +4,7 @@
  */
 import { transform } from 'esbuild';
 import { format } from 'prettier';
-import ts from 'typescript';
+import ts from '@typescript/typescript6';
 
 /** A file by its name and its text. */
 export interface SourceFile {

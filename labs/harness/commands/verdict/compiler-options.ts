@@ -1,6 +1,6 @@
 /** The options with which the compiler reads a learner's files, in the terminal and in a browser. */
 import { join } from 'node:path';
-import ts from 'typescript';
+import ts from '@typescript/typescript6';
 import { ROOT } from '#start/built.mjs';
 import { packageFolders } from '../../context/tools.ts';
 

@@ -6,7 +6,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import ts from 'typescript';
+import ts from '@typescript/typescript6';
 import { unmarked } from '#reference/host/plain-text.ts';
 import { readOptions } from './compiler-options.ts';
 import { clearestOf, reasonOf } from './mistakes/diagnostics.ts';

@@ -75,7 +75,7 @@ export interface Platform {
 
 const PACKAGE_PREFIX = '@chainsafe/libp2p-quic-';
 /** The version of the platform packages. It must equal the one in package.json. */
-const VERSION = '2.1.6';
+const VERSION = '2.1.7';
 /** The platforms for which package.json names a package. */
 const BUILDS = [
   'darwin-arm64',

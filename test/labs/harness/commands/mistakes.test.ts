@@ -1,5 +1,5 @@
 /** A common mistake in TypeScript is named at its own line, and correct code that looks like one is left alone. */
-import ts from 'typescript';
+import ts from '@typescript/typescript6';
 import { expect, it } from 'vitest';
 import { mistakeIn } from '#labs/harness/commands/verdict/mistakes/mistakes.ts';
 import { wordsOfThrown, wordsOfUnusable } from '#labs/harness/grading/thrown-words.ts';

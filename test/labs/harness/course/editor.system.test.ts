@@ -2,7 +2,7 @@
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import ts from 'typescript';
+import ts from '@typescript/typescript6';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { cloneOf, make, write } from '#test/labs/harness/class/clone.ts';
 import { cleanUp, launch, ROOT, temporary, until, within } from '#test/support/command.ts';

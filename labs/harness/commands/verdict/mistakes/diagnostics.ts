@@ -1,5 +1,5 @@
 /** Chooses the clearest of the compiler's messages about a learner's file, and the most useful line of one message. */
-import ts from 'typescript';
+import ts from '@typescript/typescript6';
 
 const linesOf = ({ messageText }: ts.Diagnostic): readonly string[] =>
   ts.flattenDiagnosticMessageText(messageText, '\n').split('\n');

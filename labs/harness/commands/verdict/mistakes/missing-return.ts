@@ -1,5 +1,5 @@
 /** Finds a function in a learner's code that computes its result and does not return it. */
-import ts from 'typescript';
+import ts from '@typescript/typescript6';
 import { mayBe, methodOf, NO_DEMAND, NO_VALUE, type Mistake } from './syntax.ts';
 
 type WithBlock = ts.FunctionLikeDeclaration & { readonly body: ts.Block };

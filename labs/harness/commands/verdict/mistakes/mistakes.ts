@@ -3,7 +3,7 @@
  * place of a bigint. A check sees only their consequences, often in another function. The compiler reports most of them,
  * but in terms of types, and often at the head of the surrounding function.
  */
-import ts from 'typescript';
+import ts from '@typescript/typescript6';
 import { missingReturnAt, unusedValueAt } from './missing-return.ts';
 import { nestedCollectionAt, nestedListAt } from './nested-list.ts';
 import { nodesOf, type Mistake } from './syntax.ts';

@@ -1,5 +1,5 @@
 /** Finds a list in a learner's code that was put into another list as a whole, where its items were meant. */
-import ts from 'typescript';
+import ts from '@typescript/typescript6';
 import {
   mayBe,
   membersOf,

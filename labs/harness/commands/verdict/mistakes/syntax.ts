@@ -2,7 +2,7 @@
  * Helpers for the TypeScript compiler's syntax tree and types, shared by the searches for common mistakes in this
  * folder.
  */
-import ts from 'typescript';
+import ts from '@typescript/typescript6';
 
 export interface Mistake {
   /** The offset in the file's text. */

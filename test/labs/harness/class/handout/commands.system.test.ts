@@ -10,7 +10,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
-import ts from 'typescript';
+import ts from '@typescript/typescript6';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { allLabs } from '#labs/catalog.ts';
 import { listed } from '#labs/harness/class/handout/git.ts';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { buildSync } from 'esbuild';
-import ts from 'typescript';
+import ts from '@typescript/typescript6';
 import { afterAll, describe, expect, it } from 'vitest';
 import { markedLabs, findLab, type Lab } from '#labs/catalog.ts';
 import type { GradedStudent } from '#labs/harness/class/cohort/graded.ts';

@@ -1,5 +1,5 @@
 /** The small edits with which somebody might disguise a copy. The edited program need not be correct. */
-import ts from 'typescript';
+import ts from '@typescript/typescript6';
 
 /** Returns a whole number from 0 to `count - 1`. */
 export type Draw = (count: number) => number;
