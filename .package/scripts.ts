@@ -35,7 +35,7 @@ const packed: Plugin = {
   name: 'packed',
   setup({ onResolve }) {
     for (const [name, other] of Object.entries(IN_PACKAGE)) {
-      const file = path.join(ROOT, 'reference/start', `${other}.mjs`);
+      const file = path.join(import.meta.dirname, `${other}.mjs`);
       onResolve({ filter: new RegExp(`^(#start|\\.)/${name}\\.mjs$`) }, () => ({ path: file }));
     }
   },
@@ -86,6 +86,11 @@ export const bundle = () =>
   build({
     ...options,
     packages: 'external',
+    // A module that is loaded by `import()` becomes a file next to the script.
+    splitting: true,
+    // With source maps, an error names the file and line of the source.
+    sourcemap: 'linked',
+    sourcesContent: false,
     entryPoints: Object.fromEntries([
       ...[...PROGRAMS, ...LIBRARY].map((file) => [programOf(file), file]),
       ...KITS.map(({ name }) => [name, `kit:${name}`]),

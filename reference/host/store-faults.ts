@@ -7,7 +7,7 @@
 import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Fault, messageOf } from '#contracts/faults.ts';
-import { tryWriting } from '#start/try-writing.mjs';
+import { tryWriting } from './try-writing.ts';
 import { diskAdvice } from './disk-advice.ts';
 import { lacksManifest } from './store-folder.ts';
 

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { checkOutput, writeOutput } from '#reference/host/output-file.ts';
 import type { Written } from '#reference/terminal/replaced.ts';
 import { COURSE } from '#start/built.mjs';
-import { makeStateFolder } from '#start/state-folder.mjs';
+import { makeStateFolder } from '#reference/host/state-folder.ts';
 import { PAGE, pageFile } from './document.ts';
 import type { PageContent } from './drawing.ts';
 

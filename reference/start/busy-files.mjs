@@ -4,7 +4,6 @@
  * replaced. So these operations are tried again there. On other systems, the same errors are permanent.
  */
 import fs from 'node:fs';
-import { join } from 'node:path';
 import process from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
 
@@ -69,26 +68,11 @@ export const rename = (from, to) => retryWhileBusy(() => fs.promises.rename(from
 export const renameSync = (from, to) => retryWhileBusySync(() => fs.renameSync(from, to));
 
 /**
- * Removes a file or a link, if it exists. This file avoids `rmSync`: on Windows, Node.js 23 to 24.13.0 crashes in it or
- * removes nothing if the path has a letter such as ü (https://github.com/nodejs/node/issues/56049).
+ * Removes a file or a link, if it exists.
  *
- * @param {string} file
- * @returns {void}
+ * @type {(file: string) => void}
  */
-export const removeFile = (file) => {
-  try {
-    retryWhileBusySync(() => fs.unlinkSync(file));
-  } catch (error) {
-    if (codeOf(error) !== 'ENOENT') throw error;
-  }
-};
-
-/** @type {(path: string) => void} */
-const removeTree = (path) => {
-  if (!fs.lstatSync(path, { throwIfNoEntry: false })?.isDirectory()) return removeFile(path);
-  for (const name of fs.readdirSync(path)) removeTree(join(path, name));
-  return retryWhileBusySync(() => fs.rmdirSync(path));
-};
+export const removeFile = (file) => retryWhileBusySync(() => fs.rmSync(file, { force: true }));
 
 /** Another process may remove the same folder, and one that was killed may still add a file to it. */
 const REMOVALS_MAX = 3;
@@ -103,7 +87,7 @@ const REMOVALS_MAX = 3;
 export const discardFolder = (folder) => {
   for (let count = 0; count < REMOVALS_MAX; count += 1) {
     try {
-      removeTree(folder);
+      retryWhileBusySync(() => fs.rmSync(folder, { recursive: true, force: true }));
       return;
     } catch (error) {
       if (hasBusyCode(error)) return;

@@ -2,16 +2,11 @@
 /**
  * The entry point of `murmuration-kit`, the command of the npm package. It starts the built program, or explains why
  * this computer cannot run it.
- *
- * Old versions of Node.js read this file too. Only what `import()` loads may be written for new ones.
  */
-import { existsSync, realpathSync } from 'fs';
-import { isAbsolute, join, relative, resolve } from 'path';
-import { fileURLToPath } from 'url';
-import { areOtherVersions, isOlderThanSources } from './needs.mjs';
-import { obstacle } from './ready.mjs';
-import { INSTALL } from './typed-in-package.mjs';
-import { kitVersion } from './version.mjs';
+import { existsSync, realpathSync } from 'node:fs';
+import { isAbsolute, join, relative, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { checkNode, kitVersion } from './version.mjs';
 
 const SOURCE = 'labs/harness/course/command.ts';
 const PROGRAM = 'dist/labs.harness.course.command.mjs';
@@ -36,22 +31,24 @@ const NOT_BUILT = [
  * it.
  */
 const isClone = existsSync(join(ROOT, 'package-lock.json'));
-const install = isClone ? `npm ci --prefix "${ROOT}"` : INSTALL;
 
-/** In a clone, a learner's files are in another folder, and `npm run` builds the programs. */
+/** In a clone, a learner's files are in another folder, and `npm run` starts the programs. */
 const wayHere = relative(realpathSync(ROOT), realpathSync('.'));
 const isInClone = isClone && !isAbsolute(wayHere) && !/^\.\.(?:[/\\]|$)/.test(wayHere);
 
 const [command = 'lab', ...words] = process.argv.slice(process.argv[2] === '--' ? 3 : 2);
 
 /** What keeps the command from running, and what to type; [] if nothing does. */
-const problem = () => {
+const problem = async () => {
   if (isInClone && ['demo', 'grade', 'lab', 'node', 'sim', 'swarm'].includes(command)) {
     const hasFlag = words[0] !== '--' && words.some((word) => word.startsWith('-'));
     const typed = [command, ...(hasFlag ? ['--'] : []), ...words].join(' ');
     return ['This folder is in a clone of the kit.', `Type: npm run ${typed}`];
   }
-  const lacking = obstacle('reference/main.ts', install);
+  const { INCLUDE } = await import('./typed-in-clone.mjs');
+  const { areOtherVersions, isOlderThanSources, packagesProblem } = await import('./packages.mjs');
+  const install = isClone ? `npm ci --prefix "${ROOT}"` : `npm install${INCLUDE}`;
+  const lacking = packagesProblem(true, install);
   if (lacking.length > 0) return lacking;
   const isBuilt = existsSync(join(ROOT, PROGRAM));
   if (!isClone) return isBuilt ? [] : NOT_BUILT;
@@ -76,20 +73,24 @@ const isAnsweredBySources = () =>
     ['-h', '--help', '--version'].includes(word),
   );
 
-const lines = problem();
-if (['-v', '--version'].includes(command)) {
-  console.log(kitVersion());
-} else if (lines.length > 0 && isAnsweredBySources()) {
-  process.argv.splice(2, 0, SOURCE);
-  void import('./start.mjs');
-} else if (lines.length > 0) {
-  for (const line of lines) console.error(line);
-  process.exitCode = 4;
-} else {
-  // Node.js exits with this code if a top-level `await` never settles.
-  const UNSETTLED = 13;
-  process.exitCode = UNSETTLED;
-  void import(new URL(`../../${PROGRAM}`, import.meta.url).href).then(() => {
+const start = async () => {
+  const lines = await problem();
+  if (lines.length > 0 && isAnsweredBySources()) {
+    process.argv.splice(2, 0, SOURCE);
+    await import('./start.mjs');
+  } else if (lines.length > 0) {
+    for (const line of lines) console.error(line);
+    process.exitCode = 4;
+  } else {
+    const { cacheCompiledCode } = await import('./built.mjs');
+    cacheCompiledCode();
+    // Node.js exits with this code if a top-level `await` never settles.
+    const UNSETTLED = 13;
+    process.exitCode = UNSETTLED;
+    await import(new URL(`../../${PROGRAM}`, import.meta.url).href);
     if (process.exitCode === UNSETTLED) process.exitCode = undefined;
-  });
-}
+  }
+};
+
+if (['-v', '--version'].includes(command)) console.log(kitVersion());
+else if (checkNode()) void start();

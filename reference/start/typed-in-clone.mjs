@@ -1,10 +1,19 @@
 /**
  * The commands that messages suggest in a clone of the kit, and a test for whether npm started the process. In the npm
- * package, typed-in-package.mjs replaces this file.
- *
- * Old versions of Node.js read both files too, so they are written for Node.js 12.
+ * package, `.package/typed-in-package.mjs` replaces this file.
  */
-import { INCLUDE } from './omitted.mjs';
+
+/** The playground of the site reads this file in a browser. */
+const { npm_config_omit: omit = '', NODE_ENV: mode } = globalThis.process?.env ?? {};
+
+/**
+ * Options that bring back the packages that npm leaves out here, because of its setting `omit` or because NODE_ENV is
+ * `production`, such as ` --include=dev`. Without them, an install command that the kit suggests changes nothing.
+ */
+export const INCLUDE = ['dev', 'optional']
+  .filter((kind) => omit.includes(kind) || (kind === 'dev' && mode === 'production'))
+  .map((kind) => ` --include=${kind}`)
+  .join('');
 
 /** Installs the packages that the kit needs. */
 export const INSTALL = `npm ci${INCLUDE}`;
@@ -27,4 +36,4 @@ export const SCRIPT = 'node reference/start/start.mjs ';
  * @param {string} name what follows in the script: the file of the command
  */
 export const isByNpm = (name) =>
-  (process.env['npm_lifecycle_script'] || '').includes(SCRIPT + name);
+  (process.env['npm_lifecycle_script'] ?? '').includes(SCRIPT + name);

@@ -1,8 +1,7 @@
 /** Wraps help texts and messages to the width of the terminal, so that no word is cut in two. */
 import type { WriteStream } from 'node:tty';
-import stringWidth from 'string-width';
-import wrapAnsi from 'wrap-ansi';
 import { commandsHere } from './commands-here.ts';
+import { stringWidth, wrapAnsi } from './width.cjs';
 
 /** The width of the terminal; Infinity if the stream is not a terminal. */
 export const terminalColumns = (stream: WriteStream = process.stdout): number =>

@@ -1,9 +1,9 @@
 /** Formats the output of commands for people: tables, lists of names with values, and times. */
 import chalk from 'chalk';
-import stringWidth from 'string-width';
 import { terminalColumns } from './fitted.ts';
 import { counted, printable, printableInLine, time } from './printable.ts';
 import { asWritten } from './commands-here.ts';
+import { stringWidth } from './width.cjs';
 
 export { counted, printable, time };
 export { quoted } from './quoted.ts';

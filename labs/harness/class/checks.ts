@@ -21,8 +21,6 @@ export const hashOfChecks = async (): Promise<string> => {
     ...scriptOptions(ROOT, '.'),
     packages: 'external',
     entryPoints: GRADERS,
-    // Only the list of inputs is used.
-    sourcemap: false,
   });
   const hash = createHash('sha256');
   for (const file of Object.keys(metafile.inputs).sort()) {

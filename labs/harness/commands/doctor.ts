@@ -8,8 +8,7 @@ import { createSocket } from 'node:dgram';
 import { dirname, join } from 'node:path';
 import { messageOf } from '#contracts/faults.ts';
 import { systemAdvice } from '#start/system-errors.mjs';
-import { isNewEnough, NODE_MIN } from '#start/needs.mjs';
-import { tryWriting } from '#start/try-writing.mjs';
+import { tryWriting } from '#reference/host/try-writing.ts';
 import { LABS } from '#labs/catalog.ts';
 import { shown, type Places } from '../context/places.ts';
 
@@ -19,17 +18,6 @@ export interface Probe {
   /** What is missing, what that means, and the fix. It is undefined if the requirement is met. */
   readonly problem?: string;
 }
-
-/** Whether a version of Node, such as `26.15.1`, is new enough. */
-export const nodeFinding = (version: string): Probe => {
-  const name = `Node ${version}`;
-  return isNewEnough(version)
-    ? { name }
-    : {
-        name,
-        problem: `the kit needs ${NODE_MIN} or later: install the version marked LTS from https://nodejs.org`,
-      };
-};
 
 const GIT_MS_MAX = 500;
 
@@ -116,7 +104,7 @@ const multicast = (places: Places): Promise<Probe> =>
 /** Runs all probes at the same time. */
 export const examine = (places: Places): Promise<Probe[]> =>
   Promise.all([
-    Promise.resolve(nodeFinding(process.versions.node)),
+    Promise.resolve({ name: `Node ${process.versions.node}` }),
     git(),
     Promise.resolve(folder(places)),
     quic(),

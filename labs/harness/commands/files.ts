@@ -7,7 +7,7 @@
 import { existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
-import { makeStateFolder } from '#start/state-folder.mjs';
+import { makeStateFolder } from '#reference/host/state-folder.ts';
 import type { Lab } from '#labs/catalog.ts';
 import type { CommandContext } from '../context/context.ts';
 import { isWorkLeft, moveLeft } from '../context/earlier.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { openInBrowser } from '#reference/picture/show.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
-import { makeStateFolder } from '#start/state-folder.mjs';
+import { makeStateFolder } from '#reference/host/state-folder.ts';
 import type { Lab } from '#labs/catalog.ts';
 import { makeBook, writeFiles } from '../book/book.ts';
 import { readContents, type Part } from '../book/contents.ts';

@@ -7,7 +7,7 @@
 import { randomBytes } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { makeStateFolder } from '#start/state-folder.mjs';
+import { makeStateFolder } from '#reference/host/state-folder.ts';
 import { PROJECT } from '#start/typed-in-clone.mjs';
 import { removeFile, renameSync, retryWhileBusySync } from '#start/busy-files.mjs';
 import type { CheckVerdict } from './verdict.ts';

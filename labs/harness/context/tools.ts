@@ -6,7 +6,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { ROOT } from '#start/built.mjs';
-import { INCLUDE } from '#start/omitted.mjs';
+import { INCLUDE } from '#start/typed-in-clone.mjs';
 
 /** Vite is a peer dependency of vitest, and Yarn installs it only if the project names it. */
 const TOOLS = ['@types/node', 'prettier', 'typescript', 'vite', 'vitest'] as const;

@@ -9,7 +9,7 @@ import { giveReason, isEnvelopeOpen } from '#reference/terminal/envelope.ts';
 import { EXIT, exitOf, explained } from '#reference/terminal/exit.ts';
 import { printable } from '#reference/terminal/text.ts';
 import { withoutValueMark } from '#reference/terminal/words.ts';
-import { makeStateFolder } from '#start/state-folder.mjs';
+import { makeStateFolder } from '#reference/host/state-folder.ts';
 import { COLUMNS_MAX, nextLine, wrap } from './layout.ts';
 import { shown, type Places } from './places.ts';
 

@@ -2,13 +2,12 @@
  * The entry point of `murmuration-kit`, the command of the npm package. It offers the commands of a clone, such as
  * `lab` for `npm run lab`, and also `new`, which makes a course folder for a learner.
  */
+import { setSourceMapsSupport } from 'node:module';
 import { Fault } from '#contracts/faults.ts';
 import { EXIT, reportFailure } from '#reference/terminal/exit.ts';
 import { explained, fitted } from '#reference/terminal/fitted.ts';
 import { nearest, readFlags } from '#reference/terminal/words.ts';
-import { endWithNpm } from '#start/end-with-npm.mjs';
-import { mapStacks } from '#start/stacks.mjs';
-import { enterWorkingFolder } from '#start/working-folder.mjs';
+import { endWithNpm, enterWorkingFolder } from '#start/npm-script.mjs';
 import { KIT, VERSION } from '../context/manifest.ts';
 import { print } from '../naming.ts';
 import { COMMANDS } from './folder.ts';
@@ -56,7 +55,7 @@ const [name, ...typed] = isAbout ? [rest[0]!, first] : [first, ...rest];
 
 endWithNpm(name);
 enterWorkingFolder();
-mapStacks();
+setSourceMapsSupport(true, { nodeModules: true });
 // Each program reads its own words.
 process.argv.splice(2, Infinity, ...(['grade', 'lab'].includes(name) ? typed : [name, ...typed]));
 if (name === 'lab') {

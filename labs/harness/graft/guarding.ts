@@ -4,7 +4,6 @@
  * where it is known (`trouble.ts`).
  */
 import { Console } from 'node:console';
-import { pathToFileURL } from 'node:url';
 import { Script } from 'node:vm';
 import { Worker } from 'node:worker_threads';
 import { wordsToRun } from '#start/built.mjs';
@@ -56,14 +55,9 @@ export const startWatchdog = async (
   lastWords?: (what: string) => string,
 ): Promise<Omit<Watch, 'failed'>> => {
   const words = await wordsToRun('labs/harness/graft/watchdog.ts');
-  const script = JSON.stringify(pathToFileURL(words.at(-1)!).href);
-  // A worker thread has no TypeScript loader of its own. A prebuilt script needs none, and starts a second sooner.
-  const load = words.includes('--import')
-    ? `import('tsx/esm/api').then(({ tsImport }) => tsImport(${script}, ${script}))`
-    : `import(${script})`;
   const beats = new Int32Array(new SharedArrayBuffer(4 * Int32Array.BYTES_PER_ELEMENT));
   const workerData: Watched = { beats, limits, isChild: !lastWords };
-  const worker = new Worker(load, { eval: true, workerData });
+  const worker = new Worker(words.at(-1)!, { workerData });
   worker.unref();
   const beat = (call: number): void => {
     Atomics.store(beats, CALL, call);

@@ -19,8 +19,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Lab } from '#labs/catalog.ts';
 import type { Mutant, Mutants } from './mutant.ts';
-import { built, ROOT } from '#start/built.mjs';
-import { programOf } from '#start/bundle.mjs';
+import { ROOT } from '#start/built.mjs';
 
 /** Where the solution of a lab is. */
 export const solutionOf = ({ name }: Lab): string => path.join(ROOT, 'solutions', name);
@@ -30,12 +29,8 @@ export const stubOf = ({ name }: Lab): string => path.join(ROOT, 'labs', name, '
 
 /** Loads the file of mutants of a lab. A teacher's lab may have none. */
 export const loadMutants = async ({ name }: Lab): Promise<Mutants> => {
-  const file = `solutions/${name}/mutants/mutants.ts`;
-  if (!existsSync(path.join(ROOT, file))) return { mutants: [] };
-  // The file is built into a script first, because this program may run as a built script, which cannot load
-  // TypeScript.
-  const script = await built(programOf(file), `export * from './${file}';`);
-  return (await import(pathToFileURL(script).href)) as Mutants;
+  const file = path.join(ROOT, 'solutions', name, 'mutants/mutants.ts');
+  return existsSync(file) ? ((await import(pathToFileURL(file).href)) as Mutants) : { mutants: [] };
 };
 
 /** The mutants of a lab, in the order in which their checks come. */

@@ -9,7 +9,6 @@ import { join, posix, relative, resolve, sep } from 'node:path';
 import { build, type BuildFailure, type Message, type Metafile } from 'esbuild';
 import { Fault } from '#contracts/faults.ts';
 import { ROOT } from '#start/built.mjs';
-import { discardFolder } from '#start/busy-files.mjs';
 import type { Lab } from '#labs/catalog.ts';
 import { listed, typedPaths } from './git.ts';
 
@@ -132,13 +131,10 @@ const sourcesOf = async (copy: KitCopy, files: readonly string[]): Promise<reado
 
 /** A script that runs in the copy. It prints its result as the last line, because a lab may print while it loads. */
 const PROBE = `
-import { pathToFileURL } from 'node:url';
-import { built } from './reference/start/built.mjs';
 const end = (found) => process.stdout.write('\\n' + JSON.stringify(found), () => process.exit());
 let loading = 'labs/catalog.ts';
 try {
-  const script = await built('catalog', "export { allLabs } from './labs/catalog.ts';");
-  const { allLabs } = await import(pathToFileURL(script).href);
+  const { allLabs } = await import('./labs/catalog.ts');
   for (const lab of allLabs()) {
     loading = 'the checkpoint of lab ' + lab.number;
     if (!(await lab.checkpoint())) throw new Error('its file does not export it');
@@ -163,7 +159,6 @@ const loadLabs = (copy: KitCopy): readonly Row[] => {
     { cwd: folder, encoding: 'utf8', timeout: LOADING_MAX_MS },
   );
   unlinkSync(join(folder, 'node_modules'));
-  discardFolder(join(folder, '.state'));
   if (status !== 0 || !stdout.endsWith('}')) {
     throw refusal(
       copy,

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { EXIT } from '#reference/terminal/exit.ts';
-import { vitestProblem } from '#start/vitest-problem.mjs';
+import { vitestProblem } from '#start/packages.mjs';
 import { allLabs } from '#labs/catalog.ts';
 import type { CommandContext } from '../../context/context.ts';
 import { filesIn } from '../../context/folder.ts';

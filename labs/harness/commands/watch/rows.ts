@@ -1,7 +1,6 @@
 /** Fits lines into the rows of the screen of `watch`. A row ends between words, so that a path stays in one piece. */
 import { stripVTControlCharacters } from 'node:util';
-import stringWidth from 'string-width';
-import wrapAnsi from 'wrap-ansi';
+import { stringWidth, wrapAnsi } from '#reference/terminal/width.cjs';
 import { isPath, NARROW_COLUMN } from '../../context/layout.ts';
 
 /** A path that no row can hold loses its first folders: `.../reference/README.md`. */

@@ -1,5 +1,5 @@
 /** The screen of `watch`: a text that scrolls, above a row for the progress and the list of keys. */
-import stringWidth from 'string-width';
+import { stringWidth } from '#reference/terminal/width.cjs';
 import { fitTerminal, type Paint } from '../../context/layout.ts';
 import { cutToRows } from './rows.ts';
 import { openTerminal } from './terminal.ts';

@@ -1,10 +1,10 @@
 /** Formats the answer of `node compare`: the version vectors of each topic, and below them the findings. */
 import chalk from 'chalk';
-import stringWidth from 'string-width';
 import type { ResultOf } from '#reference/operations/methods.ts';
 import { brief } from '#reference/operations/shared/phrases.ts';
 import { listed } from '#reference/picture/sentences.ts';
 import { counted } from '#reference/terminal/text.ts';
+import { stringWidth } from '#reference/terminal/width.cjs';
 import { ageText } from './lags.ts';
 
 type Comparison = ResultOf<'network.compare'>;

@@ -1,13 +1,12 @@
 /** The table of `sim ledgers`: a column for each of the three ledgers, a row for each payment, and then the totals. */
 import chalk from 'chalk';
-import stringWidth from 'string-width';
-import wrapAnsi from 'wrap-ansi';
 import { DIGEST_WAIT_MS_MAX } from '#reference/node/authoring/own-chain.ts';
 import { paymentText } from '#reference/sim/ledgers/laws.ts';
 import { CHEAT, CREDIT_LIMIT, NAMES } from '#reference/sim/ledgers/ledger.ts';
 import type { LedgerReport, PaymentReport } from '#reference/sim/ledgers/run.ts';
 import { drawStory, type StoryOptions } from '#reference/sim/ledgers/story.ts';
 import { fitted } from '#reference/terminal/fitted.ts';
+import { stringWidth, wrapAnsi } from '#reference/terminal/width.cjs';
 import { seconds } from '../print.ts';
 
 export const TITLES = { gossip: 'gossip', quorum: 'quorum', raft: 'Raft' } as const;

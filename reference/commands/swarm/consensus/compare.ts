@@ -1,11 +1,11 @@
 /** `swarm compare`: runs Raft, PBFT, HotStuff and gossip with the same faults, and prints one table. */
-import wrapAnsi from 'wrap-ansi';
 import { Fault } from '#contracts/faults.ts';
 import { ALGORITHMS, CATALOG } from '#reference/swarm/consensus/catalog.ts';
 import { SLOW_ROUNDS } from '#reference/swarm/consensus/faults.ts';
 import { breaksPromise, TIMEOUT_ROUNDS_DEFAULT } from '#reference/swarm/consensus/run.ts';
 import { createSharedKeys } from '#reference/swarm/consensus/signing.ts';
 import { PRICES_DEFAULT } from '#reference/swarm/sizing/strategy.ts';
+import { wrapAnsi } from '#reference/terminal/width.cjs';
 import { commandsHere } from '../../../terminal/commands-here.ts';
 import { giveReason, wantsJson } from '../../../terminal/envelope.ts';
 import { EXIT } from '../../../terminal/exit.ts';

@@ -2,8 +2,8 @@
  * Draws as SVG how the state spreads in `npm run swarm world`: a curve over time for each region, or a map of the plane
  * with the times of arrival.
  */
-import wrapAnsi from 'wrap-ansi';
 import type { Point } from '#reference/swarm/worlds/nearest.ts';
+import { wrapAnsi } from '#reference/terminal/width.cjs';
 import { grouped, percent } from '../chart.ts';
 import { escapeXml, svgDocument } from '../svg.ts';
 import type { WorldPlayed } from './play.ts';

@@ -11,9 +11,8 @@
  */
 import { createRequire } from 'node:module';
 import { Fault, messageOf } from '#contracts/faults.ts';
-import { INCLUDE } from '#start/omitted.mjs';
 import { otherPlatformAdvice } from '#start/system-errors.mjs';
-import { REINSTALL } from '#start/typed-in-clone.mjs';
+import { INCLUDE, REINSTALL } from '#start/typed-in-clone.mjs';
 import type { ByteStream } from '../stream-link.ts';
 
 export interface NativeConnection {

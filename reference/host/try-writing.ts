@@ -1,7 +1,7 @@
 /** Tests whether files can be written to a folder. */
 import { existsSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { removeFile } from './busy-files.mjs';
+import { removeFile } from '#start/busy-files.mjs';
 
 /** Small files may still find room on a disk that is full for all others. */
 const TRIED_BYTES = 65_536;
@@ -9,10 +9,9 @@ const TRIED_BYTES = 65_536;
 /**
  * Writes a file into the folder, or into its nearest existing parent, and removes it.
  *
- * @param {string} folder
- * @throws {Error} the system's error, with the folder as its `path`
+ * @throws Error the system's error, with the folder as its `path`
  */
-export const tryWriting = (folder) => {
+export const tryWriting = (folder: string): void => {
   if (!existsSync(folder)) {
     tryWriting(path.dirname(folder));
     return;
@@ -21,7 +20,7 @@ export const tryWriting = (folder) => {
   try {
     writeFileSync(file, Buffer.alloc(TRIED_BYTES));
   } catch (error) {
-    throw Object.assign(/** @type {Error} */ (error), { path: folder });
+    throw Object.assign(error as Error, { path: folder });
   } finally {
     try {
       removeFile(file);

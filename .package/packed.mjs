@@ -1,10 +1,10 @@
 /**
- * Replaces `built.mjs` in the npm package. There every program is a finished script in `dist/`, and the user's own
- * files are outside of the kit.
+ * Replaces `reference/start/built.mjs` in the npm package. There every program is a finished script in `dist/`, and
+ * the user's own files are outside of the kit.
  */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { programOf, ROOT } from './bundle.mjs';
+import { programOf, ROOT } from '#start/bundle.mjs';
 import { SCRIPT } from './typed-in-package.mjs';
 
 export { ROOT };
@@ -30,18 +30,18 @@ const projectOfScript = () => {
   return script.startsWith(SCRIPT) && file ? path.dirname(file) : undefined;
 };
 
-/** @type {typeof import('./built.mjs').COURSE} */
+/** @type {typeof import('../reference/start/built.mjs').COURSE} */
 export const COURSE = projectOfScript() ?? nearestProject();
 
-/** @type {typeof import('./built.mjs').MINE} */
+/** @type {typeof import('../reference/start/built.mjs').MINE} */
 export const MINE = COURSE;
 
 /** @param {string} name */
 const scriptOf = (name) => path.join(ROOT, 'dist', `${name}.mjs`);
 
-/** @type {typeof import('./built.mjs').built} */
+/** @type {typeof import('../reference/start/built.mjs').built} */
 export const built = (name) => Promise.resolve(scriptOf(name));
 
-/** @type {typeof import('./built.mjs').wordsToRun} */
+/** @type {typeof import('../reference/start/built.mjs').wordsToRun} */
 export const wordsToRun = (file) =>
   Promise.resolve(['--enable-source-maps', scriptOf(programOf(file))]);

@@ -1,8 +1,10 @@
 /**
  * The commands that messages suggest in a project that has the kit as a package, and a test for whether npm started the
- * process. typed-in-clone.mjs explains each name. Both files are written for Node.js 12.
+ * process. `reference/start/typed-in-clone.mjs` explains each name.
  */
-import { INCLUDE } from './omitted.mjs';
+import { INCLUDE } from '../reference/start/typed-in-clone.mjs';
+
+export { INCLUDE };
 
 export const INSTALL = `npm install${INCLUDE}`;
 
@@ -14,9 +16,7 @@ export const SCRIPT = 'murmuration-kit ';
 
 const { npm_lifecycle_event: event, npm_lifecycle_script: script = '' } = process.env;
 
-/**
- * Matches the script that `npx murmuration-kit ...` reports, which has no arguments. npm 10 writes it without quotes.
- */
+/** Matches the script that `npx murmuration-kit ...` reports, which has no arguments. */
 const BY_NPX = /^(['"]?)murmuration-kit\1$/;
 
 /** @param {string} name of the command */

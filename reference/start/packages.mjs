@@ -1,55 +1,14 @@
-/**
- * Checks what a computer needs before it can run the programs of the kit: a Node.js that is new enough, and the
- * packages.
- *
- * Old versions of Node.js read this file too, so it is written for Node.js 12.
- */
-import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'fs';
-import { createRequire } from 'module';
-import { isAbsolute, join, relative } from 'path';
-import { fileURLToPath } from 'url';
+/** Checks that the packages of the kit are installed, have the right versions, and can run. */
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { ROOT } from './bundle.mjs';
+import { INCLUDE, REINSTALL } from './typed-in-clone.mjs';
 
-/** The folder of package.json. */
-export const ROOT = fileURLToPath(new URL('../../', import.meta.url));
-
-/**
- * Makes the path of a file relative to the project's root. A service starts the kit from another folder, with absolute
- * paths.
- *
- * @param {string} file from the root, or absolute
- */
-export const namedFromRoot = (file) =>
-  isAbsolute(file) && existsSync(file)
-    ? relative(realpathSync(ROOT), realpathSync(file)).replace(/\\/g, '/')
-    : file;
+const require = createRequire(import.meta.url);
 
 /** @param {string} file from the root */
 const read = (file) => JSON.parse(readFileSync(join(ROOT, file), 'utf8'));
-
-const { engines, dependencies, devDependencies } = read('package.json');
-
-/** The oldest version of Node.js that runs the kit, such as `26`. */
-export const NODE_MIN = engines.node.replace('>=', '');
-
-/** What to do about a Node.js that is too old. */
-export const NODE_ADVISED = [
-  'Install the version marked LTS from',
-  'https://nodejs.org/',
-  'Then open a new terminal.',
-];
-
-/**
- * @param {string} version such as `26.15.1`
- * @param {string} versionMin such as `26` or `26.4`
- */
-export const isAtLeast = (version, versionMin) => {
-  const [major = 0, minor = 0] = version.split('.').map(Number);
-  const [majorMin = 0, minorMin = 0] = versionMin.split('.').map(Number);
-  return major > majorMin || (major === majorMin && minor >= minorMin);
-};
-
-/** @param {string} version of Node.js */
-export const isNewEnough = (version) => isAtLeast(version, NODE_MIN);
 
 /**
  * The names of the packages that are not installed.
@@ -57,8 +16,9 @@ export const isNewEnough = (version) => isAtLeast(version, NODE_MIN);
  * @param {boolean} isNode whether only a node is to run: labs and tests need more packages
  * @returns {string[]}
  */
-export const missingPackages = (isNode) => {
-  const folders = createRequire(import.meta.url).resolve.paths('a-package') || [];
+const missingPackages = (isNode) => {
+  const { dependencies, devDependencies } = read('package.json');
+  const folders = require.resolve.paths('a-package') ?? [];
   return Object.keys(isNode ? dependencies : { ...dependencies, ...devDependencies }).filter(
     (name) => !folders.some((folder) => existsSync(join(folder, name, 'package.json'))),
   );
@@ -72,16 +32,27 @@ const INSTALLED = 'node_modules/.package-lock.json';
  * Whether npm was ended before it had installed everything: it makes the folder `.bin` near the end, and writes
  * `INSTALLED` last. Other installers do not write that file.
  */
-export const isHalfInstalled = () =>
+const isHalfInstalled = () =>
+  existsSync(join(ROOT, WANTED)) &&
   existsSync(join(ROOT, 'node_modules')) &&
   !['node_modules/.bin', INSTALLED].some((name) => existsSync(join(ROOT, name)));
 
+/** If more packages than this are missing, a list of their names does not help. */
+const NAMED_MAX = 3;
+
 /**
- * Whether packages are missing or incomplete.
+ * Which packages are missing or incomplete, and what to type; [] if none is. The lines fit a terminal of 40 columns.
  *
  * @param {boolean} isNode whether only a node is to run
+ * @param {string} install the command that installs packages
  */
-export const areMissing = (isNode) => missingPackages(isNode).length > 0 || isHalfInstalled();
+export const packagesProblem = (isNode, install) => {
+  const missing = missingPackages(isNode);
+  const advice = `Type: ${install}`;
+  if (missing.length > NAMED_MAX) return ['Packages of the kit are not installed.', advice];
+  if (missing.length > 0) return ['These packages are not installed:', ...missing, advice];
+  return isHalfInstalled() ? ['npm did not finish installing the packages.', advice] : [];
+};
 
 /** @param {string} file from the root */
 const changedAt = (file) => statSync(join(ROOT, file)).mtimeMs;
@@ -121,4 +92,37 @@ export const isOlderThanSources = (built) => {
       return entry.isFile() && changedAt(place) > builtAt;
     });
   return SOURCES.some(hasNewer);
+};
+
+/** Older versions lack the reporter `tree`. */
+const VITEST_MIN = 4;
+
+/**
+ * Why the installed vitest cannot run, and what to do; [] if it can. The lines fit a terminal of 40 columns.
+ *
+ * @returns {Promise<string[]>}
+ */
+export const vitestProblem = async () => {
+  const { version } = require('vitest/package.json');
+  if (Number.parseInt(version) < VITEST_MIN) {
+    return [
+      `Tests need vitest ${VITEST_MIN} or newer.`,
+      `This project has vitest ${version}.`,
+      `Type: npm install --save-dev${INCLUDE} vitest@${VITEST_MIN}`,
+    ];
+  }
+  try {
+    await import('vitest/node');
+    return [];
+  } catch (error) {
+    if (String(error).includes("Cannot find package 'vite'")) {
+      return ['vitest needs the package vite.', `Type: npm install --save-dev${INCLUDE} vite`];
+    }
+    return [
+      'vitest does not load. Its binary is',
+      'missing if it was installed for another',
+      'computer or with another Node.js.',
+      `To repair it, ${REINSTALL}.`,
+    ];
+  }
 };

@@ -1,14 +1,11 @@
 /**
- * Makes a command that `npm run` or `npx` started end when npm ends.
- *
- * npm passes SIGTERM to the shell that it started the command with. Some shells end then and do not pass it on, such as
- * dash, the `sh` of Debian and Ubuntu. After SIGHUP and SIGKILL, npm ends without sending any signal. So the command
- * watches its parents, and sends itself SIGTERM when one of them is gone.
- *
- * This does not work on Windows, where a process keeps the id of a parent that has ended.
+ * Undoes two effects of starting a command through npm: the command would outlive npm, and it would run in the
+ * project's root.
  */
-import { readFileSync } from 'node:fs';
-import { isByNpm } from './typed-in-clone.mjs';
+import { readFileSync, realpathSync } from 'node:fs';
+import path from 'node:path';
+import { COURSE } from './built.mjs';
+import { isByNpm, SCRIPT } from './typed-in-clone.mjs';
 
 const LOOK_MS = 250;
 
@@ -49,7 +46,12 @@ const listenForSignals = () => {
 let isWatching = false;
 
 /**
- * Begins to watch. A second call does nothing.
+ * Makes a command that `npm run` or `npx` started end when npm ends. A second call does nothing.
+ *
+ * npm passes SIGTERM to the shell that it started the command with. Some shells end then and do not pass it on, such as
+ * dash, the `sh` of Debian and Ubuntu. After SIGHUP and SIGKILL, npm ends without sending any signal. So the command
+ * watches its parents, and sends itself SIGTERM when one of them is gone. This does not work on Windows, where a
+ * process keeps the id of a parent that has ended.
  *
  * @param {string} name of the command, or the file that it runs in a clone
  */
@@ -69,4 +71,27 @@ export const endWithNpm = (name) => {
     if (!wasTold()) process.kill(process.pid, 'SIGTERM');
   }, LOOK_MS);
   timer.unref();
+};
+
+/** The folder in which a person typed `npm run ...`; undefined if npm did not start this command. */
+const typedIn = () => {
+  const { INIT_CWD: folder, npm_lifecycle_script: script = '' } = process.env;
+  return script.startsWith(SCRIPT) ? folder : undefined;
+};
+
+/** @param {string} folder */
+const isHere = (folder) => path.relative(realpathSync(folder), realpathSync('.')) === '';
+
+/**
+ * Changes to the folder in which the command was typed, so that paths are relative to it. `npm run` starts every script
+ * in the project's root, and names the original folder in INIT_CWD. `npx` does not change the folder.
+ */
+export const enterWorkingFolder = () => {
+  const folder = typedIn();
+  if (folder === undefined || !isHere(COURSE)) return;
+  try {
+    process.chdir(folder);
+  } catch {
+    // The folder was removed or became inaccessible meanwhile, so the command stays in the root.
+  }
 };
