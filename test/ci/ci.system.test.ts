@@ -53,7 +53,7 @@ it('counts the variants as skipped, and runs them with the word "full"', async (
      itSampled(['sample', 'variant'])('%s', (name) => expect(process.env.RED).not.toBe(name));`,
   );
   // This project needs no packages and no tools.
-  write(project, 'reference/start/install.mjs', '');
+  write(project, 'reference/start/start.mjs', '');
   for (const tool of ['apt-get', 'sudo']) {
     write(project, `bin/${tool}`, '#!/bin/sh\n');
     chmodSync(join(project, 'bin', tool), 0o755);

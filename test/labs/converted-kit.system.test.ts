@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { cleanUp, launch, ROOT, within, type Ran } from '#test/support/command.ts';
 import { copyKit } from './small-lab/kit.ts';
 
-const TEXT = /\.(?:ts|mjs|json|md|txt|html|css)$/;
+const TEXT = /\.(?:ts|[cm]js|json|md|txt|html|css)$/;
 /** What tests need besides the commands. */
 const FOR_TESTS = ['README.md', 'manual.md', 'vitest.config.ts', 'test/docs', 'test/support'];
 

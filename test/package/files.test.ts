@@ -7,7 +7,7 @@ import { PROGRAMS } from '../../.package/programs.ts';
 const ALLOWED = [
   /^(?:LICENSE|README\.md|manual\.md|package\.json|tsconfig\.json)$/,
   /^modules\/pictures\/[\w-]+\.(?:svg|webp)$/,
-  /^(?:labs|modules|reference)\/.+\.(?:css|html|js|json|md|mjs|ts|tsx|yaml)$/,
+  /^(?:labs|modules|reference)\/.+\.(?:cjs|css|html|js|json|md|mjs|ts|tsx|yaml)$/,
   /^solutions\/lab-\d\d-[\w-]+\/[\w-]+\.ts$/,
   // Programs of the chapters compare these with the solution.
   /^solutions\/lab-(?:05|10)-[\w-]+\/wheats\/[\w-]+\/[\w-]+\.ts$/,

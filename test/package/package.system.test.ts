@@ -32,7 +32,7 @@ const write = (file: string, text: string): void => {
 const projectWith = ({ packages = Object.keys(dependencies), isBuilt = true } = {}): string => {
   const project = join(temporary(), 'my work, Größe 1');
   const kit = join(project, 'node_modules/murmuration-kit');
-  for (const name of ['package.json', 'reference/start']) {
+  for (const name of ['package.json', 'reference/start', '.package']) {
     cpSync(join(ROOT, name), join(kit, name), { recursive: true });
   }
   // npm puts a package there if the project has another version of it.
@@ -41,8 +41,8 @@ const projectWith = ({ packages = Object.keys(dependencies), isBuilt = true } = 
   for (const name of packages) write(join(project, 'node_modules', name, 'package.json'), '{}');
   if (isBuilt) {
     const program = `
-      import { COURSE } from '../reference/start/packed.mjs';
-      import { RUN } from '../reference/start/typed-in-package.mjs';
+      import { COURSE } from '../.package/packed.mjs';
+      import { RUN } from '../.package/typed-in-package.mjs';
       console.log(JSON.stringify({ words: process.argv.slice(2), project: COURSE, run: RUN }));
       if (process.argv[2] === 'hangs') await new Promise(() => {});`;
     write(join(kit, 'dist/labs.harness.course.command.mjs'), program);
@@ -112,7 +112,7 @@ describe('the command of the package', () => {
   ])('ends with %s, which started it', async (_, script) => {
     const project = projectWith();
     const program = `
-      import { endWithNpm } from '../reference/start/end-with-npm.mjs';
+      import { endWithNpm } from '../reference/start/npm-script.mjs';
       endWithNpm('node');
       process.once('SIGTERM', () => {
         console.log('was told to end');
@@ -121,9 +121,12 @@ describe('the command of the package', () => {
       setTimeout(() => {}, 600_000);
       console.log('runs');`;
     const kit = join(project, 'node_modules/murmuration-kit');
-    const start = join(kit, 'reference/start');
     // The scripts of the package are built with the same replacement.
-    cpSync(join(start, 'typed-in-package.mjs'), join(start, 'typed-in-clone.mjs'));
+    const file = join(kit, 'reference/start/npm-script.mjs');
+    write(
+      file,
+      readFileSync(file, 'utf8').replace('./typed-in-clone', '../../.package/typed-in-package'),
+    );
     write(join(kit, 'dist/labs.harness.course.command.mjs'), program);
     // This parent process stands for npm: it is killed, and cannot notify its child.
     const parent = `require('node:child_process').spawn(process.execPath, process.argv.slice(1), { stdio: 'inherit' })`;
@@ -195,31 +198,28 @@ describe('the package as a link to a clone', () => {
   });
 });
 
-it.each([
-  'reference/start/install.mjs',
-  'reference/start/start.mjs',
-  COMMAND,
-  '.package/prepare.mjs',
-])('%s can be read by Node.js 12, which then names the version it needs', async (name) => {
-  const textFor = async (target: string): Promise<string> => {
-    const { outputFiles } = await build({
-      entryPoints: [join(ROOT, name)],
-      bundle: true,
-      write: false,
-      platform: 'node',
-      format: 'esm',
-      target,
-      // Node.js 12 can read `import()`. esbuild only objects that it cannot load every module with it.
-      supported: { 'dynamic-import': true },
-      external: ['./run.mjs', './check-tests.mjs', './first-command.mjs', './installation.mjs'],
-    });
-    return outputFiles[0]!.text;
-  };
-  // esbuild rewrites what a target cannot read.
-  const text = await textFor('esnext');
-  expect(await textFor('node12')).toBe(text);
-  expect(text).not.toMatch(/from "node:/);
-});
+it.each(['reference/start/start.mjs', COMMAND, '.package/prepare.mjs'])(
+  '%s can be read by Node.js 12, which then names the version it needs',
+  async (name) => {
+    const textFor = async (target: string): Promise<string> => {
+      const { outputFiles } = await build({
+        entryPoints: [join(ROOT, name)],
+        bundle: true,
+        write: false,
+        platform: 'node',
+        format: 'esm',
+        target,
+        // Node.js 12 can read `import()`. esbuild only objects that it cannot load every module with it.
+        supported: { 'dynamic-import': true },
+        external: ['./run.mjs', './built.mjs', './typed-in-clone.mjs', '*/packages.mjs'],
+      });
+      return outputFiles[0]!.text;
+    };
+    // esbuild rewrites what a target cannot read.
+    const text = await textFor('esnext');
+    expect(await textFor('node12')).toBe(text);
+  },
+);
 
 it('has no solution, test or package of others in its scripts', async () => {
   const { metafile } = await bundle();

@@ -160,9 +160,9 @@ export const diff = async (
   if (isEarned && !isThere)
     say('the solutions are not in this copy of the kit: here is the stub instead');
   const withSolution = isEarned && isThere;
-  const command = withSolution ? missingTools(['prettier', 'typescript']) : undefined;
+  const command = withSolution ? missingTools(['prettier']) : undefined;
   if (command !== undefined) {
-    const text = 'diff with the solution needs packages that this project does not have';
+    const text = 'diff with the solution needs a package that this project does not have';
     say(...hanging('', text), nextLine(command));
     return EXIT.environment;
   }

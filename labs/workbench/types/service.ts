@@ -10,7 +10,7 @@ export const createService = (
   ts.createLanguageService({
     getCompilationSettings: () => options,
     getCurrentDirectory: () => '/',
-    getDefaultLibFileName: () => `${KIT}node_modules/typescript/lib/lib.d.ts`,
+    getDefaultLibFileName: () => `${KIT}node_modules/@typescript/old/lib/lib.d.ts`,
     getScriptFileNames: roots,
     // The text of a file serves as its version, so each change makes a new version.
     getScriptVersion: (path) => read(path) ?? '',

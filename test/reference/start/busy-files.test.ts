@@ -91,18 +91,17 @@ it.each([
 it('ends no command because its temporary folder is busy', () => {
   const { folder } = oldFile();
   playPlatform('win32');
-  refuse(fs, 'unlinkSync', 'EBUSY', Infinity);
+  refuse(fs, 'rmSync', 'EBUSY', Infinity);
   discardFolder(folder);
   expect(fs.existsSync(folder)).toBe(true);
 });
 
-it('removes a folder that is busy for a moment, without rmSync, and follows no link', (context) => {
+it('removes a folder that is busy for a moment, and follows no link', (context) => {
   const [{ folder }, other] = [oldFile(), oldFile()];
   fs.mkdirSync(join(folder, 'Tür'));
   linkFolder(other.folder, join(folder, 'Tür', 'link'), context);
   playPlatform('win32');
-  replace(fs, 'rmSync', () => {});
-  refuse(fs, 'unlinkSync', 'EBUSY');
+  refuse(fs, 'rmSync', 'EBUSY');
   discardFolder(folder);
   expect([fs.existsSync(folder), fs.existsSync(other.file)]).toEqual([false, true]);
 });

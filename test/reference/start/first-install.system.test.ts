@@ -55,7 +55,8 @@ const smallClone = async () => {
 };
 
 const install = (clone: string, env = {}, ...words: readonly string[]) =>
-  launch(process.execPath, [join(clone, 'reference/start/install.mjs'), ...words], { env }).ended;
+  launch(process.execPath, [join(clone, 'reference/start/start.mjs'), 'install', ...words], { env })
+    .ended;
 
 const npmRun = (clone: string, script: string, env = {}) =>
   launch('npm', ['run', '--silent', script], { cwd: clone, env, detached: true });
@@ -141,8 +142,8 @@ it('does not blame the network for another failure', async () => {
 
 it('waits for npm after Ctrl-C, and reports no failure', async () => {
   const { server, env } = await brokenRegistry();
-  const program = join(cloneWithoutPackages(), 'reference/start/install.mjs');
-  const { child, ended } = launch(process.execPath, [program], { env, detached: true });
+  const program = join(cloneWithoutPackages(), 'reference/start/start.mjs');
+  const { child, ended } = launch(process.execPath, [program, 'install'], { env, detached: true });
   // The signal is sent before the connection is reset, so npm is still at work.
   server.prependOnceListener('connection', () => process.kill(-child.pid!, 'SIGINT'));
   const { code, err } = await ended;

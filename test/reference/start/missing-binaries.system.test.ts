@@ -100,8 +100,8 @@ writeFileSync(join(withOldVitest, 'node_modules/vitest/package.json'), '{ "versi
 
 it('names vite if only that is missing, as in a project that Yarn has installed', async () => {
   const clone = cloneWithout('vite', ['vitest']);
-  const words = 'reference/start/check-tests.mjs';
-  expect(await type(clone, words)).toEqual(says(4, /needs the package vite\.\nType: .* vite\n/));
+  const words = `--eval import('#start/packages.mjs').then((all)=>all.vitestProblem()).then(console.log)`;
+  expect(await type(clone, words)).toEqual(says(0, /needs the package vite\.[^]*Type: .* vite'/));
 });
 
 describe.each([`${START} vitest`, `${LAB} 01 test`])('%s', (words) => {
@@ -122,7 +122,7 @@ const nodeOf = async (version: string): Promise<string> => {
   return join(folder, 'node_modules', name, 'bin/node');
 };
 
-itSampled(['20.19.0', '24.13.0'])(
+itSampled(['12.22.9', '24.13.0'])(
   'on Node.js %s, commands name the version that they need',
   async (version) => {
     const node = await nodeOf(version);

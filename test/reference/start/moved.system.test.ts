@@ -21,6 +21,8 @@ const PARTS = ['package.json', 'package-lock.json', 'tsconfig.json', 'reference'
 /** The first holds signs that mean something in a URL. */
 const [FIRST, COPY, RENAMED] = ['Größe #1 50%41', 'a copy', 'a new name'];
 
+const SCRIPT = '.state/built/labs.lab-07-gossip-sync.checkpoint/program.mjs';
+
 const copy = (from: string, to: string): Promise<void> =>
   cp(from, to, { recursive: true, preserveTimestamps: true });
 
@@ -33,11 +35,13 @@ const lab = (folder: string, ...words: readonly string[]): Promise<Ran> => {
 const clockOf = (folder: string): string =>
   join(home, folder, 'labs/mine/lab-07-gossip-sync/clock.ts');
 
-/** The texts of all files in `.state`, by name. */
+/** The texts of all files in `.state`, by name. Node.js finds the entries of its compile cache by absolute paths. */
 const stateOf = (folder: string): { readonly [file: string]: string } => {
   const state = join(home, folder, '.state');
   const names = readdirSync(state, { recursive: true, encoding: 'utf8' });
-  const files = names.filter((name) => statSync(join(state, name)).isFile());
+  const files = names.filter(
+    (name) => !name.startsWith('compiled') && statSync(join(state, name)).isFile(),
+  );
   return Object.fromEntries(files.map((name) => [name, readFileSync(join(state, name), 'utf8')]));
 };
 
@@ -46,7 +50,8 @@ it('a command works on the folder in which it is typed', async () => {
   symlinkSync(join(ROOT, 'node_modules'), join(home, FIRST, 'node_modules'), 'junction');
   // The labs of this project may hold somebody's work.
   expect(await lab(FIRST, 'reset')).toMatchObject({ code: 0, err: '' });
-  const scripts = Object.keys(stateOf(FIRST)).filter((name) => name.includes('labs.cli'));
+  expect(await lab(FIRST)).toMatchObject({ code: 3, err: '' });
+  const builtAtMs = statSync(join(home, FIRST, SCRIPT)).mtimeMs;
 
   await copy(join(home, FIRST), join(home, COPY));
   for (const folder of [FIRST, COPY]) appendFileSync(clockOf(folder), '// my work\n');
@@ -61,6 +66,7 @@ it('a command works on the folder in which it is typed', async () => {
   const state = stateOf(RENAMED);
   expect(Object.keys(state)).toContain('labs.json');
   for (const text of Object.values(state)) expect(text).not.toContain(basename(home));
-  // The scripts that were kept are used, and not built again.
-  expect(Object.keys(state).filter((name) => name.includes('labs.cli'))).toEqual(scripts);
+  expect(statSync(join(home, RENAMED, SCRIPT)).mtimeMs, 'the script is not built again').toBe(
+    builtAtMs,
+  );
 });

@@ -1,85 +1,74 @@
-/** How a command starts: as one script that is kept, by two at once, and where nothing can be kept. */
-import { readdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
+/** How a command starts from its sources, and how the script of the grader's child is built and kept. */
+import { readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
-import { wordsToRun } from '#start/built.mjs';
-import { cleanUp, launch, MAIN, ROOT, temporary, type Ran } from '#test/support/command.ts';
+import { built } from '#start/built.mjs';
+import { cleanUp, launch, MAIN, ROOT, temporary } from '#test/support/command.ts';
 
 afterAll(cleanUp);
 
-const FILE = 'test/support/throwing.ts';
-/** What it says, and where it says that it failed. */
-const asPlanned = {
-  code: 1,
-  out: `one two ${pathToFileURL(join(ROOT, FILE)).href}\n`,
-  err: expect.stringMatching(/TypeError: as planned\n.*test\/support\/throwing\.ts:8:7/s) as string,
+const run = (...words: readonly string[]) => launch(process.execPath, words).ended;
+
+/** A source file outside of the kit, which was saved long ago. */
+const sourceWith = (text: string, file = join(temporary(), 'source.ts'), savedAtSeconds = 1) => {
+  writeFileSync(file, text);
+  utimesSync(file, savedAtSeconds, savedAtSeconds);
+  return file;
 };
 
-const run = (words: readonly string[]): Promise<Ran> =>
-  launch(process.execPath, [...words, 'one', 'two']).ended;
-
 describe('a file of the project', () => {
-  it('runs as a script whose errors name the file and line that a person wrote', async () => {
-    const words = await wordsToRun(FILE, temporary());
-    expect(words.at(-1)).toMatch(/test\.support\.throwing\.[0-9a-f-]{36}\/program\.mjs$/);
-    expect(await run(words)).toEqual(asPlanned);
-    expect(await run([MAIN[0], FILE])).toEqual(asPlanned);
+  it('runs as it is written, so an error names its line', async () => {
+    const file = 'test/support/throwing.ts';
+    expect(await run(MAIN[0], file, 'one', 'two')).toEqual({
+      code: 1,
+      out: `one two ${pathToFileURL(join(ROOT, file)).href}\n`,
+      err: expect.stringMatching(/TypeError: as planned\n.*test\/support\/throwing\.ts:8:7/s),
+    });
   });
 
-  it('is built by two at once, and what either was given runs and is found again', async () => {
-    const folder = temporary();
-    const both = await Promise.all([wordsToRun(FILE, folder), wordsToRun(FILE, folder)]);
-    expect(both[0]).not.toEqual(both[1]);
-    for (const words of both) expect(await run(words)).toEqual(asPlanned);
-    expect(both).toContainEqual(await wordsToRun(FILE, folder));
-  });
-
-  // Scripts were once kept without it, and named the place in which they were built.
-  it.each([undefined, 'elsewhere'])(
-    'is built anew if its way to the project is %s',
-    async (toRoot) => {
-      const folder = temporary();
-      const manifest = join(folder, 'test.support.throwing.json');
-      const first = await wordsToRun(FILE, folder);
-      const kept = JSON.parse(readFileSync(manifest, 'utf8')) as object;
-      writeFileSync(manifest, JSON.stringify({ ...kept, toRoot }));
-      expect(await wordsToRun(FILE, folder)).not.toEqual(first);
+  it.each(['enum Colour { red }', "import './nowhere.ts';"])(
+    'with %s does not end like a failed verdict',
+    async (text) => {
+      const ran = await run(MAIN[0], sourceWith(text));
+      expect(ran).toEqual({ code: 5, out: '', err: expect.stringContaining('source.ts') });
     },
   );
 
-  it('keeps the scripts of late children, and of many only the newest', async () => {
-    const folder = temporary();
-    const places: string[] = [];
-    for (let serial = 0; serial < 10; serial++) {
-      const place = dirname((await wordsToRun(FILE, folder)).at(-1)!);
-      utimesSync(place, serial + Date.now() / 1_000 - 1_000, serial + Date.now() / 1_000 - 1_000);
-      places.push(place);
-      writeFileSync(join(folder, 'test.support.throwing.json'), '{}');
-    }
-    const kept = readdirSync(folder).filter((name) => !name.endsWith('.json'));
-    expect(kept.map((name) => join(folder, name)).sort()).toEqual(places.slice(-8).sort());
+  it("passes the kit's compile cache on to its children", async () => {
+    const file = sourceWith("console.log(process.env['NODE_COMPILE_CACHE']);");
+    const env = { NODE_COMPILE_CACHE: '' };
+    const { out } = await launch(process.execPath, [MAIN[0], file], { env }).ended;
+    expect(out).toBe(`${join(ROOT, '.state/compiled')}\n`);
+  });
+});
+
+describe('a script', () => {
+  const build = (source: string, folder: string) =>
+    built('one', `import ${JSON.stringify(source)};`, folder);
+
+  it('is kept until a source changes', async () => {
+    const [source, folder] = [sourceWith('console.log(1);'), temporary()];
+    const script = await build(source, folder);
+    const { ino } = statSync(script);
+    expect(statSync(await build(source, folder)).ino).toBe(ino);
+    sourceWith('console.log(2);', source, 2);
+    expect((await run(await build(source, folder))).out).toBe('2\n');
   });
 
-  it('knows its own place also where a script built it', async () => {
-    const builder = [MAIN[0], 'test/support/building.ts', FILE, temporary()];
-    const { out } = await launch(process.execPath, builder).ended;
-    expect(await run(JSON.parse(out) as string[])).toEqual(asPlanned);
+  it('is built by two at once, and nothing else is left', async () => {
+    const [source, folder] = [sourceWith('console.log(1);'), temporary()];
+    const [script] = await Promise.all([build(source, folder), build(source, folder)]);
+    expect((await run(script)).out).toBe('1\n');
+    expect(readdirSync(dirname(script))).toEqual(['program.mjs']);
   });
 
-  it('runs through the loader where no script can be kept', async () => {
-    const noFolder = join(temporary(), 'a file');
-    writeFileSync(noFolder, '');
-    const words = await wordsToRun(FILE, join(noFolder, 'built'));
-    expect(words).toEqual(['--import', import.meta.resolve('tsx'), join(ROOT, FILE)]);
-    expect(await run(words)).toEqual(asPlanned);
-  });
-
-  it('that is not there is a defect, and no reason to go on without a script', async () => {
-    await expect(wordsToRun('test/support/nowhere.ts', temporary())).rejects.toThrow(/nowhere/);
-    const ran = await run([MAIN[0], 'test/support/nowhere.ts']);
-    expect(ran).toMatchObject({ code: 5, out: '' });
-    expect(ran.err).toMatch(/^a defect of the kit: test\/support\/nowhere\.ts could not be built/);
+  it('is built anew if its way to the project has changed', async () => {
+    const [source, folder] = [sourceWith('console.log(1);'), temporary()];
+    const script = await build(source, folder);
+    const text = readFileSync(script, 'utf8');
+    writeFileSync(script, text.replace('"toRoot":"', '"toRoot":"../'));
+    expect(readFileSync(await build(source, folder), 'utf8')).toBe(text);
   });
 });
 

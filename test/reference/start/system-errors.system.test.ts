@@ -11,8 +11,7 @@ import {
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { systemAdvice } from '#start/system-errors.mjs';
-import { isNewEnough, NODE_MIN } from '#start/needs.mjs';
-import { fallbackFolder } from '#start/fallback-folder.mjs';
+import { fallbackFolder } from '#start/built.mjs';
 import { cleanUp, launch, ROOT, temporary, type Ran } from '#test/support/command.ts';
 
 afterAll(cleanUp);
@@ -20,7 +19,12 @@ afterAll(cleanUp);
 /** A kit as git leaves it, with these packages. */
 const kitWith = (packages: readonly string[]): string => {
   const kit = temporary();
-  for (const name of ['package.json', 'package-lock.json', 'reference/start']) {
+  for (const name of [
+    'package.json',
+    'package-lock.json',
+    'reference/start',
+    'reference/host/try-writing.ts',
+  ]) {
     cpSync(join(ROOT, name), join(kit, name), { recursive: true });
   }
   for (const name of packages) {
@@ -104,10 +108,14 @@ it('starts a file that is named with its whole path, as a service does', async (
   expect(out).toContain('npm run node');
 });
 
-it('compares versions of Node.js with the one in package.json', () => {
-  const major = Number(NODE_MIN);
-  const versions = [`${major - 1}.99.0`, `${major}.0.0`, `${major + 2}.0.0`];
-  expect(versions.map(isNewEnough)).toEqual([false, true, true]);
+it.each([
+  ['25.99.0', 4, expect.stringMatching(/25\.99\.0 is too old[^]*needs Node\.js 26/)],
+  ['26.0.0', 0, ''],
+  ['100.0.0', 0, ''],
+])('on Node.js %s, the launcher ends with %i', async (version, code, err) => {
+  const pretend = `data:text/javascript,Object.defineProperty(process.versions,'node',{value:'${version}'})`;
+  const words = ['--import', pretend, 'reference/start/start.mjs'];
+  expect(await launch(process.execPath, words).ended).toEqual({ code, out: '', err });
 });
 
 it.each([

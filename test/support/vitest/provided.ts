@@ -16,6 +16,8 @@ declare module 'vitest' {
 export const setup = (project: TestProject) => {
   const folder = mkdtempSync(join(tmpdir(), 'murmuration-tests-'));
   project.provide('runFolder', folder);
+  // Tests start many programs without the launcher, which would turn the compile cache on.
+  process.env['NODE_COMPILE_CACHE'] = join(folder, 'compiled');
   project.provide('isRenewing', project.globalConfig.snapshotOptions.updateSnapshot === 'all');
   return () => rmSync(folder, { recursive: true, force: true });
 };

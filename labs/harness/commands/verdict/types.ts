@@ -10,6 +10,7 @@ import { constants, setPriority } from 'node:os';
 import { join } from 'node:path';
 import { text as readAll } from 'node:stream/consumers';
 import { wordsToRun } from '#start/built.mjs';
+import { INSTALL } from '#start/typed-in-clone.mjs';
 import type { Lab } from '#labs/catalog.ts';
 import {
   hasBrokenAnswers,
@@ -29,13 +30,14 @@ export interface TypeProblem {
   readonly text: string;
 }
 
-/** Types were not looked at: the project has no compiler. */
-export interface NoCompiler {
-  /** The command that installs the compiler. */
+/** The types were not checked: the project lacks a package, or the compiler crashed. */
+export interface Unchecked {
+  readonly reason: string;
+  /** The command that may repair it. */
   readonly command: string;
 }
 
-export type TypeFinding = TypeProblem | NoCompiler;
+export type TypeFinding = TypeProblem | Unchecked;
 
 export interface TypeCheck {
   /** Starts the compiler at the first failed check, while the other checks still run. */
@@ -49,6 +51,11 @@ export interface TypeCheck {
 }
 
 const CHILD = 'labs/harness/commands/verdict/types-child.ts';
+
+const CRASHED: Unchecked = {
+  reason: 'the compiler crashed. If it does so again',
+  command: INSTALL,
+};
 
 const mayBeOfTypes = (check: CheckResult): boolean =>
   check.verdict === 'fail' && !hasBrokenAnswers(check) && !needsNewerNode(check);
@@ -81,7 +88,7 @@ const stepBack = ({ pid }: ChildProcess, isInBackground: boolean): void => {
 interface Compiler {
   readonly input: NodeJS.WritableStream;
   /** The compiler's last answer, which is known after the end of the input. */
-  readonly answer: Promise<TypeProblem | undefined>;
+  readonly answer: Promise<TypeFinding | undefined>;
 }
 
 const startCompiler = async (
@@ -99,13 +106,13 @@ const startCompiler = async (
     killSignal: 'SIGKILL',
   });
   stepBack(child, isInBackground);
-  const lastAnswer = async (): Promise<TypeProblem | undefined> => {
+  const lastAnswer = async (): Promise<TypeFinding | undefined> => {
     const [text, [code]] = await Promise.all([readAll(child.stdout), once(child, 'close')]);
-    if (code !== 0) return undefined;
+    if (code !== 0) throw new Error(`the compiler ended with ${code}`);
     return (JSON.parse(text.trim().split('\n').at(-1)!) as TypeProblem | null) ?? undefined;
   };
-  // A compiler that was stopped or could not start reports no problem.
-  return { input: child.stdin.on('error', () => {}), answer: lastAnswer().catch(() => undefined) };
+  const answer = lastAnswer().catch(() => (signal.aborted ? undefined : CRASHED));
+  return { input: child.stdin.on('error', () => {}), answer };
 };
 
 /** The type check of one grading of that folder. No process starts before it is needed. */
@@ -114,7 +121,7 @@ export const createTypeCheck = (
   folder: string,
   isInBackground = false,
 ): TypeCheck => {
-  const command = missingTools(['@types/node', 'typescript']);
+  const command = missingTools(['@types/node']);
   const stopped = new AbortController();
   const stop = (): void => {
     process.off('exit', stop);
@@ -148,7 +155,8 @@ export const createTypeCheck = (
       ask(filesFor(check)).catch(() => {});
     },
     async problemOf({ checks }) {
-      if (command !== undefined) return { command };
+      if (command !== undefined)
+        return { reason: 'this project lacks @types/node. To add it', command };
       const names = filesFor(checks.find(({ verdict }) => verdict === 'fail'));
       if (names.length === 0) return undefined;
       const { input, answer } = await ask(names);
@@ -167,7 +175,7 @@ const LINES_MAX = 2;
 export const TYPE_ROWS = 2;
 
 /**
- * Formats a type error with its location, or the note that there is no compiler. If too few rows are free, the folder
+ * Formats a type error with its location, or the reason why types were not checked. If too few rows are free, the folder
  * is left out.
  */
 export const typeLines = (
@@ -178,7 +186,7 @@ export const typeLines = (
 ): string[] => {
   if ('command' in problem) {
     return [
-      ...field('types', 'not checked, because this project has no TypeScript. To add it:'),
+      ...field('types', `not checked: ${problem.reason}:`),
       `${' '.repeat(15)}${problem.command}`,
     ];
   }

@@ -99,7 +99,13 @@ it.each(Object.keys(results))(
 
 it('keeps a type error within the rows that are left for it', () => {
   const problem = { file: 'clock.ts', line: 3, text: 'Type X is not assignable to Y. '.repeat(9) };
-  for (const each of [problem, { command: 'npm install --save-dev typescript@5' }]) {
+  for (const each of [
+    problem,
+    {
+      reason: 'this project lacks @types/node. To add it',
+      command: 'npm install --save-dev @types/node@26',
+    },
+  ]) {
     expect(onScreen(80, () => typeLines(each, context.pathOf, plain, TYPE_ROWS))).toHaveLength(
       TYPE_ROWS,
     );

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Fault } from '#contracts/faults.ts';
 import { allLabs, CORE_PATH, ELECTIVES, findLab, LABS, PHASES, WARM_UP } from '#labs/catalog.ts';
-import { examine, nodeFinding } from '#labs/harness/commands/doctor.ts';
+import { examine } from '#labs/harness/commands/doctor.ts';
 import { giveUp, hint } from '#labs/harness/commands/hints.ts';
 import { map } from '#labs/harness/commands/map.ts';
 import { afterPass } from '#labs/harness/commands/next-step.ts';
@@ -244,15 +244,6 @@ describe('the map', () => {
 });
 
 describe('the doctor', () => {
-  it.each([
-    ['20.20.2', false],
-    ['25.9.0', false],
-    ['26.0.0', true],
-    ['28.1.0', true],
-  ])('Node %s', (version, fine) => {
-    expect(nodeFinding(version).problem === undefined).toBe(fine);
-  });
-
   it('looks for everything, and has a fix for what is missing', async () => {
     const findings = await examine(context.places);
     expect(findings.map(({ name }) => name.split(' ')[0])).toEqual([

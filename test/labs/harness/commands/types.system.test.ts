@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { findLab } from '#labs/catalog.ts';
 import { createTypeCheck } from '#labs/harness/commands/verdict/types.ts';
 import type { CheckResult, Result } from '#labs/harness/grading/result.ts';
@@ -60,4 +60,21 @@ it('is none for syntax that the grader accepts', async () => {
   ];
   writeFileSync(join(folder, 'clock.ts'), lines.join('\n'));
   expect(await problemAfter('clock.ts')).toBeUndefined();
+});
+
+it('is not said to be absent if the compiler crashes', async () => {
+  writeFileSync(join(folder, 'clock.ts'), "export const count: number = 'three';\n");
+  vi.stubEnv('NODE_OPTIONS', '--max-old-space-size=8');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  expect(await problemAfter('clock.ts')).toMatchObject({
+    reason: expect.stringMatching(/crashed/),
+  });
+});
+
+it('is no crash if the compiler was stopped', async () => {
+  writeFileSync(join(folder, 'clock.ts'), "export const count: number = 'three';\n");
+  const types = createTypeCheck(findLab('07')!, folder);
+  const finding = types.problemOf({ checks: [failedIn('clock.ts')] } as unknown as Result);
+  types.stop();
+  expect(await finding).toBeUndefined();
 });

@@ -31,7 +31,7 @@ const handout = async (): Promise<string> => {
 /** Opens a file in tsserver, and returns the answers to these commands about it. */
 const askServer = async (file: string, commands: readonly string[]): Promise<unknown[]> => {
   const server = launch(process.execPath, [
-    join(ROOT, 'node_modules/typescript/lib/tsserver.js'),
+    join(ROOT, 'node_modules/@typescript/old/lib/tsserver.js'),
     '--disableAutomaticTypingAcquisition',
   ]);
   for (const [seq, command] of ['open', ...commands].entries()) {

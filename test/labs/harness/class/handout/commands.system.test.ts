@@ -57,12 +57,12 @@ it('shows the map of the course', async () => {
 it('has every file that its sources import', () => {
   const { config } = ts.readConfigFile(join(students, 'tsconfig.json'), ts.sys.readFile);
   const { options } = ts.parseJsonConfigFileContent(config, ts.sys, students);
-  const sources = kitFiles(clone).files.filter((file) => /\.(?:tsx?|mjs)$/.test(file));
+  const sources = kitFiles(clone).files.filter((file) => /\.(?:tsx?|[cm]js)$/.test(file));
   const missing = sources.flatMap((file) =>
     ts
       .preProcessFile(readFileSync(join(students, file), 'utf8'))
       .importedFiles.map(({ fileName }) => fileName)
-      .filter((name) => /^[#.].*\.(?:tsx?|mjs)$/.test(name))
+      .filter((name) => /^[#.].*\.(?:tsx?|[cm]js)$/.test(name))
       .filter(
         (name) => !ts.resolveModuleName(name, join(students, file), options, ts.sys).resolvedModule,
       )
@@ -74,7 +74,7 @@ it('has every file that its sources import', () => {
 it('has no program of solutions/ in any file: as written, compiled, or on a page', async () => {
   const files = listed(students);
   // The handout must have no archive, source map or other kind of file that this test cannot read.
-  const readable = /\.(?:tsx?|mjs|md|json|css|ya?ml|txt|svg|webp)$|^\.\w+$|^LICENSE$/;
+  const readable = /\.(?:tsx?|[cm]js|md|json|css|ya?ml|txt|svg|webp)$|^\.\w+$|^LICENSE$/;
   expect(files.filter((file) => !readable.test(file))).toEqual([]);
   const programs = (await Promise.all(allLabs().map(kitPrograms))).flat();
   const matchOf = createMatcher(
@@ -88,7 +88,7 @@ it('has no program of solutions/ in any file: as written, compiled, or on a page
     return matchOf(pieces) !== undefined;
   };
   expect(isCopy(join(work, 'log.ts'))).toBe(true);
-  const texts = files.filter((file) => /\.(?:tsx?|mjs|md|txt)$/.test(file));
+  const texts = files.filter((file) => /\.(?:tsx?|[cm]js|md|txt)$/.test(file));
   // The checks need the reference, and the solution of lab 11 is nearly the same as this file of it.
   expect(texts.filter((file) => isCopy(join(students, file)))).toEqual([
     'reference/layers/discovery/table.ts',
