@@ -153,6 +153,7 @@ describe('the package as a link to a clone', () => {
     return { project, clone };
   };
   const addPackages = (clone: string): void => {
+    write(join(clone, 'node_modules/.package-lock.json'), '{}');
     for (const name of Object.keys(dependencies)) {
       write(join(clone, 'node_modules', name, 'package.json'), '{}');
     }
@@ -217,7 +218,7 @@ it.each(['reference/start/start.mjs', COMMAND, '.package/prepare.mjs'])(
     };
     // esbuild rewrites what a target cannot read.
     const text = await textFor('esnext');
-    expect(await textFor('node12')).toBe(text);
+    expect(await textFor('node12.22')).toBe(text);
   },
 );
 
