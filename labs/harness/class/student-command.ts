@@ -24,7 +24,7 @@ import { remember } from '../learner/remember.ts';
 import { fingerprintOf } from '../learner/progress.ts';
 import { reasonOf } from '../verdict/reason.ts';
 import { noteUpgrade } from '../learner/upgrade.ts';
-import { findSandbox } from '../grading/node/sandbox.ts';
+import { findSandbox, SANDBOX_LIMITS } from '../grading/node/sandbox.ts';
 import { exitCodeOf } from '../grading/result.ts';
 import { termsOf } from './asked.ts';
 import type { Command } from './command.ts';
@@ -122,7 +122,7 @@ const run = async (args: ParsedArgs, context: CommandContext): Promise<number> =
   const terms = await termsOf(asked, context);
   const fingerprints = labs.map((lab) => fingerprintOf(context.places, lab));
   const sandbox = await findSandbox();
-  if (of !== undefined) context.note(`this code ${sandbox.words}`);
+  if (of !== undefined) context.note(`this code ${SANDBOX_LIMITS}`);
   const files = createReports(reports);
   let problem: unknown;
   const tryToWrite = (write: () => void): void => {

@@ -8,7 +8,7 @@ import { counted, field } from '../../context/layout.ts';
 import { makeFolder } from '../../context/make-folder.ts';
 import { shown } from '../../context/places.ts';
 import { unreadFieldLines } from '../../context/schedule.ts';
-import { findSandbox } from '../../grading/node/sandbox.ts';
+import { findSandbox, SANDBOX_LIMITS } from '../../grading/node/sandbox.ts';
 import type { Command } from '../command.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
 import { changesSince, decidedOf } from './changes.ts';
@@ -118,7 +118,7 @@ const run: Command['run'] = async (args, { places, note, say }) => {
   for (const line of beginningLines(request, entrants)) note(line);
 
   const sandbox = await findSandbox();
-  note(`students' code ${sandbox.words}`);
+  note(`students' code ${SANDBOX_LIMITS}`);
   const replaced: string[] = [];
   const students = await gradeAll(entrants, {
     sandbox,

@@ -42,9 +42,7 @@ const start = ({ kit, others, limits, debug, sandbox, traps }: ChildOptions): Ch
   const editor = debug ? editorVariables() : undefined;
   const inspect = editor ? [] : ['--inspect-brk=127.0.0.1:0'];
   const options = [
-    ...(isReporting && sandbox?.permission ? ['--allow-worker'] : []),
-    // A hidden console may have no title, and Node.js 22 then aborts: https://github.com/nodejs/node/issues/58695
-    ...(process.platform === 'win32' ? ['--title=murmuration'] : []),
+    ...(isReporting && sandbox ? ['--allow-worker'] : []),
     '--disallow-code-generation-from-strings',
     '--no-warnings',
     '--trace-sigint',

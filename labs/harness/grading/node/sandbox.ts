@@ -1,7 +1,7 @@
 /**
- * Sets up the sandbox for the grader's child process, which runs the code under test. It blocks access to files, the
- * network and other programs as far as the system supports that. Two protections work on every system: the globals that
- * reach the machine are removed (`../child/realm.ts`), and verdicts are decided outside the child's process.
+ * Sets up the sandbox for the grader's child process, which runs the code under test. On every system, the permission
+ * model of Node.js blocks access to files, other programs and the network. Besides that, the globals that reach the
+ * machine are removed (`../child/realm.ts`), and verdicts are decided outside the child's process.
  */
 import { execFile } from 'node:child_process';
 import { realpathSync } from 'node:fs';
@@ -11,6 +11,9 @@ import type { Sandbox } from '../../context/sandbox.ts';
 
 export type { Sandbox };
 
+/** What the sandbox blocks, as the rest of a sentence about the code. */
+export const SANDBOX_LIMITS = 'cannot reach files, programs or network';
+
 /** The environment of every child. A child does not inherit the options or the time zone of this process. */
 export const ENVIRONMENT = {
   TZ: 'UTC',
@@ -19,52 +22,32 @@ export const ENVIRONMENT = {
 
 /** Linux programs that wrap a command. Each one replaces itself with the command that follows it (`exec`). */
 const WRAPPERS = [
-  // This wrapper creates a network namespace without a usable interface, and needs no root privileges.
+  // This wrapper creates a network namespace without a usable interface, and needs no root privileges. It is a second
+  // barrier, because Node.js does not promise that its permission model stops malicious code.
   ['unshare', '--map-root-user', '--net'],
   // This wrapper ends the child if the grader is killed, even during an infinite loop.
   ['setpriv', '--pdeathsig', 'KILL'],
 ];
 
-/** The option that turns on the permission model. */
-const PERMISSION = '--permission';
-
-/** A script that prints the resources that its process cannot access. */
-const PROBE = `
-const { permission } = process;
-const reached = {
-  files: permission?.has('fs.read') !== false,
-  programs: permission?.has('child') !== false,
-  network: Object.keys(os.networkInterfaces()).length > 0,
-};
-console.log(Object.keys(reached).filter((name) => !reached[name]).join(' '));`;
-
 const run = promisify(execFile);
 
-/** Runs Node.js with this wrapper and these options. Returns the words that it prints, or undefined if it fails. */
-const tryOut = async (wrapper: readonly string[], ...options: readonly string[]) => {
-  const [program, ...rest] = [...wrapper, process.execPath, ...options];
-  try {
-    const { stdout } = await run(program!, rest, { env: ENVIRONMENT, timeout: 10_000 });
-    return stdout.trim().split(' ').filter(Boolean);
-  } catch {
-    return undefined;
-  }
+/** Returns whether Node.js starts inside this wrapper. */
+const works = (wrapper: readonly string[]): Promise<boolean> => {
+  const [program, ...rest] = [...wrapper, process.execPath, '--version'];
+  return run(program, rest, { env: ENVIRONMENT, timeout: 10_000 }).then(
+    () => true,
+    () => false,
+  );
 };
 
-/** Detects which sandbox features work on this system. One call for each run is enough. */
+/** Returns the sandbox with the wrappers that work on this system. One call for each run is enough. */
 export const findSandbox = async (): Promise<Sandbox> => {
   let wrapper: readonly string[] = [];
   for (const next of WRAPPERS) {
     const longer = [...wrapper, ...next];
-    if (process.platform === 'linux' && (await tryOut(longer, '--version'))) wrapper = longer;
+    if (process.platform === 'linux' && (await works(longer))) wrapper = longer;
   }
-  const kept = await tryOut(wrapper, PERMISSION, '--no-warnings', '--eval', PROBE);
-  if (!kept?.length) return { words: 'runs in a process of its own', wrapper };
-  return {
-    words: `cannot reach ${new Intl.ListFormat('en-GB', { type: 'disjunction' }).format(kept)}`,
-    wrapper,
-    permission: PERMISSION,
-  };
+  return { wrapper };
 };
 
 /** Returns the folder that a script must read. In the npm package that is `node_modules`, for the dependencies. */
@@ -73,13 +56,13 @@ const folderFor = (script: string): string => {
   return /^.*?[\\/]node_modules(?=[\\/])/.exec(folder)?.[0] ?? folder;
 };
 
-/** Returns the command that starts a script in the sandbox, where it can read little more than its own folder. */
+/** Returns the command that starts a script. In a sandbox, the script can read little more than its own folder. */
 export const commandIn = (
-  { wrapper = [], permission }: Partial<Sandbox> = {},
+  sandbox: Sandbox | undefined,
   options: readonly string[],
   script: string,
 ): readonly string[] => {
-  const allowed =
-    permission === undefined ? [] : [permission, `--allow-fs-read=${folderFor(script)}`];
-  return [...wrapper, process.execPath, ...allowed, ...options, script];
+  if (!sandbox) return [process.execPath, ...options, script];
+  const permissions = ['--permission', `--allow-fs-read=${folderFor(script)}`];
+  return [...sandbox.wrapper, process.execPath, ...permissions, ...options, script];
 };

@@ -99,7 +99,7 @@ test.each(['in/Ann Lee.zip', `out/students/Ann Lee/${LAB.name}`])(
     );
     context.end();
     expect(sourceOf(subject)).toMatchObject({
-      sandbox: { words: expect.stringContaining('files') },
+      sandbox: { wrapper: expect.any(Array) },
     });
   },
 );

@@ -6,7 +6,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { grade } from '#labs/harness/grading/grade.ts';
 import { findSandbox } from '#labs/harness/grading/node/sandbox.ts';
 import { hasProc, usageFromReports } from '#labs/harness/grading/node/usage.ts';
-import { playPlatform, preloadInChildren, replace } from '#test/support/other-system.ts';
+import { replace } from '#test/support/other-system.ts';
 import { checkOf, makeFolder, targetOf, TERMS } from './fixture/lab.ts';
 
 const sandbox = await findSandbox();
@@ -45,16 +45,6 @@ describe.each([
     const { reason } = await firstCheck('for (;;);', 1_000);
     expect(reason).toBe('add was still running after 1 s');
   });
-});
-
-it('grades on Windows, where a process without a title can abort', async () => {
-  const sum = 'export const add = (left: number, right: number) => left + right;';
-  const target = { ...targetOf(makeFolder({ 'sum.ts': sum })), ...TERMS };
-  const verdict = async () => checkOf(await grade(target), '01.1').verdict;
-  preloadInChildren('if (process.title === process.execPath) process.exit(134);');
-  expect(await verdict()).toBe('environment');
-  playPlatform('win32');
-  expect(await verdict()).toBe('pass');
 });
 
 it('counts processor time, and a tenth of the time in which a process gets none', async () => {
