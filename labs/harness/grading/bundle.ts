@@ -197,13 +197,14 @@ const optionsOf = ({ files }: GraderHost, subject: Subject, reading: SourcesRead
     banner: { js: '(function (require) { "use strict";' },
     footer: { js: `return ${parts}; })` },
     platform: 'node',
-    // The workbench runs the same script in a browser, so the newest syntax is translated.
-    target: 'node20',
+    target: 'node26',
+    // The workbench runs the same script in a browser, which may lack this syntax.
+    supported: { using: false },
     charset: 'utf8',
     treeShaking: false,
     legalComments: 'none',
     logLevel: 'silent',
-    tsconfigRaw: { compilerOptions: { target: 'es2023', alwaysStrict: true } },
+    tsconfigRaw: { compilerOptions: { target: 'esnext', alwaysStrict: true } },
     plugins: [createImports(files, subject, reading)],
   } as const satisfies esbuild.BuildOptions;
 };

@@ -8,7 +8,7 @@ import type { Check } from '#checkpoint';
 import { type Bundle, type Bundler, createBundler, type LoadFailure } from './bundle.ts';
 import { notPassed, type GradeOptions } from './check.ts';
 import type { GraderHost } from './host.ts';
-import { withNodeReasons } from './newer-node.ts';
+import { withMissingBuiltIns } from './missing-built-ins.ts';
 import { bundleOf, isBundled } from './others.ts';
 import { ownIn } from './own.ts';
 import type { CheckResult, LoadProblem, Result } from './result.ts';
@@ -112,9 +112,13 @@ export const createGraderOn = (host: GraderHost, target: Target): Grader => {
     // If the computer cannot search for a missing built-in, the verdict is still reported.
     const explain = async (result: Result, bundle: Bundle | LoadFailure): Promise<Result> =>
       bundle.ok
-        ? withNodeReasons(host, result, { target, subject, bundle, checks, seeds: terms }).catch(
-            () => result,
-          )
+        ? withMissingBuiltIns(host, result, {
+            target,
+            subject,
+            bundle,
+            checks,
+            seeds: terms,
+          }).catch(() => result)
         : result;
     try {
       const others = await Promise.all((target.others ?? []).map((other) => bundleOf(host, other)));

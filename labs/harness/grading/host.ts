@@ -13,7 +13,7 @@ import type { ChildRequest, ChildExit, Limits, ChildMessage, Script } from './wi
 
 /** The host, as the grader sees it. */
 export interface GraderHost {
-  /** The host's name for messages: `Node.js 26`. */
+  /** The host's name for messages: `this browser`. */
   readonly name: string;
   /** The number of children (processes or workers that run the code under test) that can run at the same time. */
   readonly cores: number;

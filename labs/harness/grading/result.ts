@@ -94,8 +94,8 @@ export interface CheckResult extends Allowance {
 export const hasBrokenAnswers = ({ verdict, tried, where, reason = '' }: CheckResult): boolean =>
   verdict === 'fail' && tried === 0 && where !== undefined && reason.startsWith('answers.ts');
 
-/** Matches the end of the `reason` of a failure that would not occur in a newer Node.js. */
-export const NEEDS_NEWER_NODE = /, which Node\.js \d+ lacks; Node\.js \d+ has it$/;
+/** Matches the `reason` of a failure that another Node.js would not have. Stored results may name a version. */
+export const NEEDS_NEWER_NODE = /, which (?:this Node\.js|Node\.js \d+) lacks; Node\.js .* has it$/;
 
 export const needsNewerNode = ({ reason = '' }: { readonly reason?: string }): boolean =>
   NEEDS_NEWER_NODE.test(reason);

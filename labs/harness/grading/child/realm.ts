@@ -1,8 +1,9 @@
 /**
  * Closes the realm of the code under test. A realm is JavaScript's global object with all its built-ins. Closing it
  * removes the globals that give access to the machine, and freezes the rest. Code that reads the clock then gets a
- * clear error, and no code can patch `Array.prototype.map` to influence `observe`.
+ * clear error.
  */
+import { freezeBuiltIns } from './freezing.ts';
 
 /** The error for the use of a forbidden name. Its message is printed after the file and line of that use. */
 class Forbidden extends Error {
@@ -16,12 +17,17 @@ const LATER = 'your code has no timers; where a lab needs one, you return a `sch
 const SENT = 'your code has no network; where a lab sends messages, you return `send` effects';
 const ELSE = 'this global is not available in a lab';
 
+const FORMAT = 'format() without a date';
+const FORMAT_TO_PARTS = 'formatToParts() without a date';
+
 const REASONS: { readonly [name: string]: string } = {
   'Date()': TIME,
   'new Date()': TIME,
   'Date.now': TIME,
   performance: TIME,
-  'Intl.DateTimeFormat': TIME,
+  'Temporal.Now': TIME,
+  [FORMAT]: TIME,
+  [FORMAT_TO_PARTS]: TIME,
   'event.timeStamp': TIME,
   'Math.random': CHANCE,
   crypto: CHANCE,
@@ -35,13 +41,13 @@ const REASONS: { readonly [name: string]: string } = {
 };
 
 /** The globals that stay available: those of ECMAScript, and those of the platform that only compute. */
-const KEPT = new Set(
+export const ALLOWED_GLOBALS: ReadonlySet<string> = new Set(
   `globalThis Infinity NaN undefined eval isFinite isNaN parseFloat parseInt decodeURI
   decodeURIComponent encodeURI encodeURIComponent escape unescape AggregateError Array ArrayBuffer
   AsyncDisposableStack BigInt BigInt64Array BigUint64Array Boolean DataView Date DisposableStack Error
   EvalError FinalizationRegistry Float16Array Float32Array Float64Array Function Int8Array Int16Array
   Int32Array Iterator Map Number Object Promise Proxy RangeError ReferenceError RegExp Set
-  SharedArrayBuffer String SuppressedError Symbol SyntaxError TypeError URIError Uint8Array
+  SharedArrayBuffer String SuppressedError Symbol SyntaxError Temporal TypeError URIError Uint8Array
   Uint8ClampedArray Uint16Array Uint32Array WeakMap WeakRef WeakSet Atomics JSON Math Reflect
   console structuredClone TextEncoder TextDecoder Buffer Intl Event CustomEvent EventTarget URL
   URLSearchParams DOMException atob btoa`.split(/\s+/),
@@ -85,94 +91,31 @@ const createTimelessDate = (): DateConstructor => {
   return timeless;
 };
 
-/**
- * Lets objects override these properties of a frozen prototype. Normally an assignment such as `error.name = 'Mine'`
- * throws if the inherited property is frozen. Each property therefore becomes an accessor whose setter defines the
- * property on the receiver.
- */
-const allowOverrides = (prototype: object, names: readonly string[]): void => {
-  for (const name of names) {
-    const found = Object.getOwnPropertyDescriptor(prototype, name);
-    if (!found?.configurable || !('value' in found)) continue;
-    const inherited: unknown = found.value;
-    Object.defineProperty(prototype, name, {
-      enumerable: false,
-      configurable: false,
-      get: () => inherited,
-      set(this: object, value: unknown) {
-        if (this === prototype) throw new TypeError(`${name} of a built-in cannot be changed`);
-        const own = { value, writable: true, enumerable: true, configurable: true };
-        Object.defineProperty(this, name, own);
-      },
-    });
-  }
+/** Returns a function that formats a given date. Without a date, the original would format the current time. */
+const needingDate = (name: string, format: CallableFunction): CallableFunction => {
+  const apply = (target: CallableFunction, receiver: unknown, given: unknown[]): unknown =>
+    given[0] === undefined ? refuse(name, apply) : Reflect.apply(target, receiver, given);
+  return new Proxy(format, { apply });
 };
 
-/**
- * Keeps the class name in console output. Node.js uses the first `constructor` in the prototype chain that is not an
- * accessor. This function inserts one directly above the prototype, where `allowOverrides` does not change it.
- * Otherwise a Map is printed as an Object, and an error as `{}`.
- */
-const keepName = (prototype: object): void => {
-  const above = Object.create(Reflect.getPrototypeOf(prototype)) as object;
-  place(above, 'constructor', prototype.constructor);
-  // A browser refuses this for EventTarget, from which its global object inherits.
-  Reflect.setPrototypeOf(prototype, above);
+/** Replaces each way to the current time in the allowed globals. */
+const removeClock = (): void => {
+  place(globalThis, 'Date', createTimelessDate());
+  Object.defineProperty(Event.prototype, 'timeStamp', { get: refusing('event.timeStamp') });
+  // Some browsers and some builds of Node.js lack Temporal.
+  if (globalThis.Temporal)
+    Object.defineProperty(Temporal, 'Now', { get: refusing('Temporal.Now') });
+
+  const { prototype } = Intl.DateTimeFormat;
+  const { format, formatToParts } = Object.getOwnPropertyDescriptors(prototype);
+  place(prototype, 'formatToParts', needingDate(FORMAT_TO_PARTS, formatToParts.value!));
+  // `format` is a getter that returns a bound function.
+  Object.defineProperty(prototype, 'format', {
+    get() {
+      return needingDate(FORMAT, format.get!.call(this));
+    },
+  });
 };
-
-/** The built-ins that programs often extend, or whose methods they override on one object. */
-const INHERITED = [Map, Set, WeakMap, WeakSet, EventTarget, Event, Array];
-
-/** Returns whether an accessor for this property would make every `map` and `filter` of an array five times slower. */
-const isCostly = (prototype: object, name: string): boolean =>
-  prototype === Array.prototype && (name === 'constructor' || name === 'length');
-
-/** Freezes every object that is reachable from the roots, except views of buffers. */
-const freezeAll = (roots: readonly unknown[]): void => {
-  const seen = new Set<unknown>();
-  const left = [...roots];
-  while (left.length > 0) {
-    const value = left.pop();
-    if ((typeof value !== 'object' && typeof value !== 'function') || value === null) continue;
-    if (seen.has(value)) continue;
-    seen.add(value);
-    for (const key of Reflect.ownKeys(value)) {
-      const { value: held, get, set } = Object.getOwnPropertyDescriptor(value, key)!;
-      left.push(held, get, set);
-    }
-    left.push(Object.getPrototypeOf(value));
-    if (!ArrayBuffer.isView(value)) Object.freeze(value);
-  }
-};
-
-/** Returns built-in prototypes that may not be reachable from a global, such as those of iterators and generators. */
-const hidden = (): readonly unknown[] => {
-  const prototypes = [
-    [][Symbol.iterator](),
-    new Map()[Symbol.iterator](),
-    new Set()[Symbol.iterator](),
-    ''[Symbol.iterator](),
-    ''.matchAll(/./g),
-    (function* () {})(),
-    (async function* () {})(),
-    async () => {},
-    function* () {},
-    async function* () {},
-    new Uint8Array(),
-  ];
-  return prototypes.map((value) => Object.getPrototypeOf(value) as unknown);
-};
-
-const ERRORS = [
-  Error,
-  AggregateError,
-  EvalError,
-  RangeError,
-  ReferenceError,
-  SyntaxError,
-  TypeError,
-  URIError,
-];
 
 /**
  * Closes the realm permanently. Code that needs more than the language must import it before this call.
@@ -180,17 +123,13 @@ const ERRORS = [
  * @param console The replacement for the global console.
  */
 export const closeRealm = (console: object): void => {
-  const timeless = createTimelessDate();
+  removeClock();
   place(Math, 'random', refusing('Math.random'));
-  // `DateTimeFormat` formats the current time if it gets no date.
-  Object.defineProperty(Intl, 'DateTimeFormat', { get: refusing('Intl.DateTimeFormat') });
-  Object.defineProperty(Event.prototype, 'timeStamp', { get: refusing('event.timeStamp') });
   place(globalThis, 'console', console);
-  place(globalThis, 'Date', timeless);
   Error.stackTraceLimit = 50;
 
   const names = Object.getOwnPropertyNames(globalThis);
-  const isKept = (name: string): boolean => KEPT.has(name) || OF_LIBRARIES.test(name);
+  const isKept = (name: string): boolean => ALLOWED_GLOBALS.has(name) || OF_LIBRARIES.test(name);
   for (const name of names.filter((name) => !isKept(name))) {
     // Delete first, because some globals are loaded lazily, and redefining such a global would load it.
     Reflect.deleteProperty(globalThis, name);
@@ -198,22 +137,5 @@ export const closeRealm = (console: object): void => {
     const guard = refusing(name);
     Object.defineProperty(globalThis, name, { configurable: false, get: guard, set: guard });
   }
-
-  allowOverrides(
-    Object.prototype,
-    Object.getOwnPropertyNames(Object.prototype).filter((name) => !name.startsWith('__')),
-  );
-  allowOverrides(Function.prototype, ['constructor', 'toString']);
-  for (const { prototype } of [...ERRORS, ...INHERITED]) {
-    if (!isCostly(prototype, 'constructor')) keepName(prototype);
-    const own = Object.getOwnPropertyNames(prototype);
-    allowOverrides(
-      prototype,
-      own.filter((name) => !isCostly(prototype, name)),
-    );
-  }
-
-  const kept = names.filter((name) => isKept(name) && name !== 'globalThis');
-  freezeAll([...kept.map((name): unknown => Reflect.get(globalThis, name)), ...hidden()]);
-  Object.freeze(globalThis);
+  freezeBuiltIns(names.filter(isKept));
 };

@@ -11,7 +11,7 @@ import { kitOf } from './kit.ts';
 import { startChild } from './process.ts';
 
 export const nodeHost: GraderHost = {
-  name: `Node.js ${Number.parseInt(process.versions.node)}`,
+  name: 'this Node.js',
   cores: availableParallelism(),
   files: diskFiles,
   bundler: nativeBundler,

@@ -1,6 +1,10 @@
-/** A closed realm is still the language: what ordinary code does goes on to work. */
+/** A closed realm is still the language: what ordinary code does goes on to work. No built-in can be changed. */
+import { execFileSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
 import { expect, it } from 'vitest';
-import { checkOf, gradeFiles } from './fixture/lab.ts';
+import { ALLOWED_GLOBALS } from '#labs/harness/grading/child/realm.ts';
+import { checkOf, gradeFiles, makeEmptyFolder } from './fixture/lab.ts';
 
 const graded = async (statements: string) => {
   const add = 'export const add = (left: number, right: number): number => {';
@@ -29,23 +33,28 @@ it.each([
   'console.table([1]); console.group("a"); console.assert(false, "b"); console.time("c"); console.trace();',
   '"a-b".split(/-/).map((each) => each.replace(/./, "x")); [3, 1].sort((a, b) => a - b).toSorted();',
   'try { JSON.parse("{"); } catch (error) { if (!(error instanceof SyntaxError)) throw error; }',
+  'class Both extends SuppressedError { constructor() { super(1, 2); this.name = "Both"; } } new Both();',
+  'class Some extends Iterator<number> { constructor() { super(); this.filter = () => this; } next() { return { done: true }; } } new Some().toArray();',
+  'let ended = 0; { using a = { [Symbol.dispose]: () => ended++ }; using b = new DisposableStack(); b.defer(() => ended++); using c = [1].values(); } if (ended !== 2) throw 1;',
+  'new Map().getOrInsert(1, []).push(Uint8Array.fromHex("ff").toBase64(), new Float16Array([1.5])[0]); if (Iterator.concat([1], [2]).drop(1).toArray()[0] !== 2) throw 1;',
+  'if (Temporal.PlainDate.from("2024-02-28").add({ days: 2 }).month !== 3 || new Date(5).toTemporalInstant().epochMilliseconds !== 5) throw 1;',
+  'const years = new Intl.DateTimeFormat("en", { year: "numeric" }); if ([0].map(years.format)[0] !== "1970" || years.formatToParts(0)[0].value !== "1970" || [...new Intl.Segmenter().segment("ab")].length !== 2) throw 1;',
 ])('%s', async (statements) => {
   expect(await graded(statements)).toBe('pass');
 });
+
+const noClock = (name: string): string =>
+  `sum.ts:2 uses ${name}: your code has no clock; where time matters, it comes in as an argument`;
 
 it.each([
   [
     'function List() {} List.prototype = Object.create(Array.prototype); List.prototype.constructor = List;',
     'sum.ts:2 assigns `constructor` below a built-in, which is frozen here: write `class ... extends`',
   ],
-  [
-    'new Intl.DateTimeFormat("en").format();',
-    'sum.ts:2 uses Intl.DateTimeFormat: your code has no clock; where time matters, it comes in as an argument',
-  ],
-  [
-    'new Event("a").timeStamp;',
-    'sum.ts:2 uses event.timeStamp: your code has no clock; where time matters, it comes in as an argument',
-  ],
+  ['new Intl.DateTimeFormat("en").format();', noClock('format() without a date')],
+  ['Intl.DateTimeFormat().formatToParts(undefined);', noClock('formatToParts() without a date')],
+  ['Temporal.Now.instant();', noClock('Temporal.Now')],
+  ['new Event("a").timeStamp;', noClock('event.timeStamp')],
   [
     'Map.prototype.get = () => 1;',
     /^sum\.ts:2 throws TypeError: get of a built-in cannot be changed/,
@@ -54,4 +63,39 @@ it.each([
   const words = await graded(statements);
   if (typeof reason === 'string') expect(words).toBe(reason);
   else expect(words).toMatch(reason);
+});
+
+it('leaves no built-in that code can change', async () => {
+  const files = {
+    'changeable.ts': readFileSync(new URL('fixture/changeable.ts', import.meta.url), 'utf8'),
+    'sum.ts': `import { changeableBuiltIns } from './changeable.ts';
+      export const add = () => { throw new Error(JSON.stringify(changeableBuiltIns())); };`,
+  };
+  const result = await gradeFiles(files, { checks: ['01.1'], limits: { replyMs: 60_000 } });
+  expect(checkOf(result, '01.1').reason).toBe('sum.ts:2 throws Error: []');
+});
+
+/** These globals reach the machine, need a later turn of the event loop, or serve only globals that do. */
+const REMOVED =
+  `process global fetch crypto performance navigator localStorage sessionStorage queueMicrotask
+  setImmediate setInterval setTimeout clearImmediate clearInterval clearTimeout AbortController AbortSignal
+  Blob BroadcastChannel ByteLengthQueuingStrategy CloseEvent CompressionStream CountQueuingStrategy Crypto CryptoKey
+  DecompressionStream ErrorEvent File FormData Headers MessageChannel MessageEvent MessagePort Navigator Performance
+  PerformanceEntry PerformanceMark PerformanceMeasure PerformanceObserver PerformanceObserverEntryList
+  PerformanceResourceTiming QuotaExceededError ReadableByteStreamController ReadableStream ReadableStreamBYOBReader
+  ReadableStreamBYOBRequest ReadableStreamDefaultController ReadableStreamDefaultReader Request Response Storage
+  SubtleCrypto TextDecoderStream TextEncoderStream TransformStream TransformStreamDefaultController URLPattern
+  WebAssembly WebSocket WritableStream WritableStreamDefaultController WritableStreamDefaultWriter`.split(
+    /\s+/,
+  );
+
+it('has decided about each global of this Node.js: it is allowed or removed', () => {
+  // With `--eval`, the names of all modules would be globals too.
+  const script = path.join(makeEmptyFolder(), 'globals.mjs');
+  writeFileSync(script, 'console.log(JSON.stringify(Object.getOwnPropertyNames(globalThis)));');
+  const names = JSON.parse(
+    execFileSync(process.execPath, [script], { encoding: 'utf8' }),
+  ) as string[];
+  expect(names).toEqual(expect.arrayContaining([...ALLOWED_GLOBALS]));
+  expect(names.filter((name) => !ALLOWED_GLOBALS.has(name) && !REMOVED.includes(name))).toEqual([]);
 });

@@ -197,6 +197,8 @@ describe.skipIf(browserMissing)('in Chromium', () => {
       ['value.a.b.c.d.e.f;', 'content.ts:3 throws TypeError', ''],
       ['if (name) return;', 'content.ts:3 throws ReferenceError', ''],
       ['Date.now();', 'content.ts:3 uses Date.now', ''],
+      ['Temporal.Now.instant();', 'content.ts:3 uses Temporal.Now', ''],
+      ['using x = { [Symbol.dispose]: () => Math.random() };', 'content.ts:3 uses Math.random', ''],
       ['setTimeout(() => {});', 'content.ts:3 uses setTimeout', ''],
       ['const get = fetch;', 'content.ts:3 uses fetch', ''],
       ['postMessage(1);', 'content.ts:3 throws ReferenceError', ''],

@@ -1,11 +1,11 @@
-/** Code with a recent built-in passes in Node.js. A host that lacks it, such as an older browser, names it as the reason. */
+/** Code with a recent built-in passes in Node.js. A host that lacks it names it as the reason. */
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { stop } from '#labs/harness/grading/grade.ts';
+import { needsNewerNode } from '#labs/harness/grading/result.ts';
+import { preloadInChildren } from '#test/support/other-system.ts';
 import { gradeFiles } from './fixture/lab.ts';
 
 afterAll(stop);
-
-const VERSION = Number.parseInt(process.versions.node);
 
 const adding = (statement: string) =>
   `export const add = (a, b) => { ${statement}; return a + b; };`;
@@ -23,16 +23,25 @@ const reasonsFor = async (sum: string) => {
 };
 
 it.each([
-  ['Set.prototype.union', 22, Set.prototype, 'new Set().union(new Set())'],
-  ['Iterator.prototype.drop', 22, Iterator.prototype, '[a].values().drop(1)'],
-  ['Object.groupBy', 22, Object, 'Object.groupBy([2], Boolean)'],
-  ['Map.prototype.getOrInsert', 26, Map.prototype, 'try { new Map().getOrInsert(a, b); } catch {}'],
-])('%s', async (name, since, owner, statement) => {
+  ['Set.prototype.union', Set.prototype, 'new Set().union(new Set())'],
+  ['Iterator.prototype.drop', Iterator.prototype, '[a].values().drop(1)'],
+  ['Object.groupBy', Object, 'Object.groupBy([2], Boolean)'],
+  ['Map.prototype.getOrInsert', Map.prototype, 'try { new Map().getOrInsert(a, b); } catch {}'],
+])('%s', async (name, owner, statement) => {
   expect(await reasonsFor(adding(statement))).toEqual([]);
   lack(owner, name.split('.').at(-1)!);
   expect(await reasonsFor(adding(`${statement}; a++`))).toEqual([
-    `sum.ts:1 uses ${name}, which Node.js ${VERSION} lacks; Node.js ${since} has it`,
+    `sum.ts:1 uses ${name}, which this Node.js lacks; Node.js 26 from nodejs.org has it`,
   ]);
+});
+
+it('grades in a Node.js without Temporal, and names it where the code uses it', async () => {
+  lack(globalThis, 'Temporal');
+  preloadInChildren('delete globalThis.Temporal;');
+  expect(await reasonsFor(adding(''))).toEqual([]);
+  const [reason = ''] = await reasonsFor(adding("Temporal.Duration.from('PT1S')"));
+  expect(reason).toMatch(/^sum\.ts:1 uses Temporal, which this Node\.js lacks/);
+  expect(needsNewerNode({ reason })).toBe(true);
 });
 
 it.each([

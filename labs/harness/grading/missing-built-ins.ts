@@ -1,5 +1,5 @@
 /**
- * Finds the failures caused by a built-in that only a newer Node.js has, and reports that as their reason.
+ * Finds the failures caused by a built-in that the host lacks, and reports that as their reason.
  *
  * The error message is not enough: the code may catch the error, and `map is not a function` can be about a Set or an
  * iterator. The failed checks therefore run again, in a child process with traps: getters that report each read of a
@@ -19,6 +19,8 @@ import type { Reply } from './wire.ts';
 const mayNeed = ({ owner, member }: BuiltIn, sources: string, failures: string): boolean => {
   const has = (pattern: string): boolean => new RegExp(pattern).test(sources);
   if (failures.includes(`${member} is not a function`)) return true;
+  // The bundler translates `using` into code that reads this symbol.
+  if (member === 'dispose' && has('\\busing \\w+ *[=:]')) return true;
   // Arrays have methods with the same names as those of iterators.
   if (owner === ITERATORS) return has(`(keys|values|entries)\\(\\)\\s*\\.${member}\\b`);
   if (
@@ -33,11 +35,11 @@ const mayNeed = ({ owner, member }: BuiltIn, sources: string, failures: string):
 
 const wordsOf = (
   host: GraderHost,
-  { owner, member, since }: BuiltIn,
+  { owner, member }: BuiltIn,
   { file, line }: SourceLine,
 ): string => {
   const name = owner === 'globalThis' ? member : `${owner}.${member}`;
-  return `${file}:${line} uses ${name}, which ${host.name} lacks; Node.js ${since} has it`;
+  return `${file}:${line} uses ${name}, which ${host.name} lacks; Node.js 26 from nodejs.org has it`;
 };
 
 interface GradedCode {
@@ -49,7 +51,7 @@ interface GradedCode {
 }
 
 /** Replaces the reason of each failure that uses a missing built-in. Verdicts and points stay the same. */
-export const withNodeReasons = async (
+export const withMissingBuiltIns = async (
   host: GraderHost,
   result: Result,
   graded: GradedCode,
