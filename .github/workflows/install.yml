@@ -38,3 +38,22 @@ jobs:
         run: npm ci
       - name: Pack the kit, install it, run the demo, labs, a graft, play and the examples of the library
         run: node .package/try-install.mjs
+
+  # setup.sh downloads one release of Node.js, and compares it with a pinned checksum.
+  autograder:
+    name: Autograder for Gradescope
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    container: gradescope/autograder-base:ubuntu-22.04
+    steps:
+      - name: Get the sources
+        uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - name: Put the kit where Gradescope unpacks it
+        run: mkdir -p /autograder/source && cp -r . /autograder/source/kit
+      - name: Build the autograder
+        run: bash labs/harness/class/handout/files/setup.sh
+      - name: Grade a solution with the downloaded Node.js
+        working-directory: /autograder/source/kit
+        run: npm run lab 01 of solution

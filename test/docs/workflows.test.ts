@@ -61,6 +61,18 @@ it('runs the system tests on the Node that grades a class, and every night with 
   expect(commandsOf(nightly)).toContain('bash .ci/run full');
 });
 
+it('runs the test of reftable clones, and fails with a git that would skip it', () => {
+  const commands = commandsOf(workflow('system.yml').jobs['reftable']!);
+  expect(commands[0]).toMatch(/^git init --ref-format=reftable /);
+  expect(textOf(commands.at(-1)!.split(' ').at(-1)!)).toContain('--ref-format=reftable');
+});
+
+it("runs the autograder's setup, which checks its download", () => {
+  const job = workflow('install.yml').jobs['autograder']!;
+  expect(commandsOf(job)).toContain(`bash ${HANDOUT}/setup.sh`);
+  expect(textOf(`${HANDOUT}/setup.sh`)).toContain('sha256sum --check');
+});
+
 it('publishes only after all tests and the installation have passed', () => {
   const { jobs } = workflow('publish.yml');
   const publishing = Object.values(jobs).filter((job) =>
