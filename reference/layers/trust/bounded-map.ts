@@ -7,19 +7,15 @@ export interface BoundedMap<Key, Value> {
   readonly size: number;
 }
 
+/** Creates an empty map with room for `sizeMax` entries. */
 export const createBoundedMap = <Key, Value>(sizeMax: number): BoundedMap<Key, Value> => {
   const items = new Map<Key, Value>();
   return {
     get: (key) => items.get(key),
     set(key, value) {
       items.delete(key);
-      if (items.size >= sizeMax) {
-        for (const oldest of items.keys()) {
-          items.delete(oldest);
-          break;
-        }
-      }
       items.set(key, value);
+      if (items.size > sizeMax) items.delete(items.keys().next().value!);
     },
     delete: (key) => void items.delete(key),
     get size() {
