@@ -129,6 +129,19 @@ describe.concurrent('QUIC: who is there', () => {
     expect(arrivals).toEqual([]);
   });
 
+  it('a stranger gets no address token that another peer has issued (RFC 9000 section 8.1.3)', async () => {
+    const { address } = await listen(peer());
+    const client = nativeClient();
+    const connection = await client.outboundConnection(LOOPBACK, portOf(address));
+    await until(() => Reflect.get(connection.stats(), 'frameRxNewToken') > 0, 'a token');
+    const stranger = await udp();
+    client.outboundConnection(LOOPBACK, stranger.address().port).catch(() => undefined);
+    const [initial] = (await once(stranger, 'message')) as [Buffer];
+    // The token's length follows the flags, the version, and two connection ids with their lengths.
+    const sourceAt = 6 + initial[5]!;
+    expect(initial[sourceAt + 1 + initial[sourceAt]!]).toBe(0);
+  });
+
   it('each end is told the DID that the other proved', async () => {
     const [left, right] = [peer(), peer()];
     const { address, arrivals } = await listen(right);
