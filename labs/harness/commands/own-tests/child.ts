@@ -4,11 +4,13 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { parseCLI, startVitest, type TestModule, type Vite } from 'vitest/node';
 import { unmarked } from '#reference/host/plain-text.ts';
 import { ROOT } from '#start/built.mjs';
 import { isTestFile } from '../../context/own-tests.ts';
 import type { Running } from '../../test-setup.ts';
+import { setFairTimeout } from '../../test-time/clock.mjs';
 
 export type Outcome =
   | { readonly kind: 'pass' | 'fail' | 'out of memory' }
@@ -63,7 +65,7 @@ const startWatchdog = (): void => {
     const waitedMs = running.test?.timeoutMs ?? OUTSIDE_TEST_MS;
     // For vitest, 0 and Infinity mean no limit.
     if (waitedMs === 0 || waitedMs === Infinity) return;
-    timer = setTimeout(() => end({ kind: 'endless', waitedMs }), waitedMs + MARGIN_MS);
+    timer = setFairTimeout(() => end({ kind: 'endless', waitedMs }), waitedMs + MARGIN_MS);
   });
 };
 
@@ -95,6 +97,8 @@ const endIfOutOfMemory = ({ code }: NodeJS.ErrnoException): void => {
 
 process.on('worker', (worker) => worker.on('error', endIfOutOfMemory));
 process.on('disconnect', () => process.exit());
+// Vitest has time limits in this thread too, such as for the start of a test's thread.
+Object.assign(globalThis, { setTimeout: setFairTimeout });
 startWatchdog();
 const { state } = await startVitest(
   'test',
@@ -108,7 +112,8 @@ const { state } = await startVitest(
     // Threads end with this process, even if a test loops without end. The watchdog follows one file at a time.
     pool: 'threads',
     fileParallelism: false,
-    setupFiles: [inKit('labs/harness/test-setup.ts')],
+    execArgv: ['--import', pathToFileURL(inKit('labs/harness/test-time/install.mjs')).href],
+    setupFiles: ['labs/harness/test-time/restore.mjs', 'labs/harness/test-setup.ts'].map(inKit),
     // A `todo` is shown at the learner's line, not at the kit's.
     onStackTrace: (_, { file }) =>
       file !== inKit('labs/checkpoint.ts') && !file.includes('/node_modules/'),

@@ -1,6 +1,7 @@
 /** `npm run lab NN test` with the real vitest, and the example tests that come with the stubs. */
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, expect, it } from 'vitest';
 import type { JsonTestResults } from 'vitest/reporters';
 import { allLabs } from '#labs/catalog.ts';
@@ -79,6 +80,50 @@ it('ends an endless loop, and names its test', async () => {
   expect(out).toContain('lab 01  FAIL: the test "mine" was still running after 0.1 s\n');
   expect(out).toMatch(/ next {6}npm run lab 01 test of ".*my work \(1\)" watch\n$/);
   expect(code).toBe(1);
+});
+
+it('fails a test whose promise never settles, and goes on with the real timers', async () => {
+  writeFileSync(
+    join(folder, 'own.test.ts'),
+    `import * as timers from 'node:timers';
+    import { expect, test } from 'vitest';
+    test('waits', () => new Promise(() => {}), 100);
+    test('next', () => {
+      expect(setTimeout).toBe(timers.setTimeout);
+      expect(performance.now).toBe(Performance.prototype.now);
+    });`,
+  );
+  const { code, out } = await within('the end', start().ended);
+  expect(out).toContain('Test timed out in 100ms');
+  expect(out).toContain('✓ next');
+  expect(code).toBe(1);
+});
+
+it.each([
+  ['a hook', "beforeAll(suspend, 500); test('mine', () => {});", 600],
+  ['a test', "test('mine', suspend, 500);", 1_700],
+])('does not count the time in which %s is suspended', async (_, statements, suspendedMs) => {
+  writeFileSync(
+    join(folder, 'own.test.ts'),
+    `import { writeSync } from 'node:fs';
+    import { setTimeout as sleep } from 'node:timers/promises';
+    import { beforeAll, test } from 'vitest';
+    const suspend = () => {
+      writeSync(1, 'process ' + process.pid + ' stops');
+      process.kill(process.pid, 'SIGSTOP');
+      return sleep(20);
+    };
+    ${statements}`,
+  );
+  const { said, ended } = start();
+  const pid = Number((await said(/process (\d+) stops/))[1]);
+  await sleep(suspendedMs);
+  // The signal is repeated until the process is gone, because a busy computer may suspend it late.
+  using _signals = setInterval(
+    () => Promise.try(() => process.kill(pid, 'SIGCONT')).catch(() => {}),
+    20,
+  );
+  expect(await within('the end', ended)).toMatchObject({ code: 0 });
 });
 
 it('tells a todo from a failure and from a pass, at every save', async () => {
