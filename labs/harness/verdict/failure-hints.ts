@@ -18,7 +18,7 @@ const BY_REASON: readonly (FailureHints & { readonly pattern: RegExp })[] = [
     key: 'newer-node',
     pattern: NEEDS_NEWER_NODE,
     hints: [
-      'Your code may be right. Install the Node.js that the verdict names, or write that line without this built-in. For a Set or an iterator, [...items] gives a list, which has filter, map and some. In a class, the Node.js of your teacher decides.',
+      'Your code may be right. Install the Node.js that the verdict names, or write that line without this built-in. In a class, the Node.js of your teacher decides.',
     ],
   },
   {

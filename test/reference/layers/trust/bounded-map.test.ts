@@ -23,6 +23,7 @@ it.each([
   ['refreshes a key that is set again', 'set a, set b, set a, set c, set d', 'a2 c3 d4'],
   ['refreshes it also when it is full', 'set a, set b, set c, set a, set d', 'a3 c2 d4'],
   ['does not refresh a key that is read', 'set a, set b, set c, get a, set d', 'b1 c2 d4'],
+  ['forgets a deleted key', 'set a, set b, delete a', 'b1'],
   ['has room again after a deletion', 'set a, set b, set c, delete b, set d', 'a0 c2 d4'],
 ])('%s', (_, steps, expected) => {
   expect(entriesAfter(steps)).toBe(expected);
