@@ -7,8 +7,6 @@
  */
 import { createPrivateKey, createPublicKey } from 'node:crypto';
 
-/** DER of a PKCS #8 Ed25519 key up to the seed (RFC 8410 section 7). */
-const PKCS8_PREFIX = Buffer.from('302e020100300506032b657004220420', 'hex');
 /** Field 1 = type 1 (Ed25519), field 2 = 64 bytes. */
 const PRIVATE_KEY_PREFIX = Buffer.from('08011240', 'hex');
 /** Identity multihash of 36 bytes; field 1 = type 1 (Ed25519), field 2 = 32 bytes. */
@@ -20,13 +18,8 @@ const BASE58 = '123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz';
 
 /** The 32-byte public key of a 32-byte Ed25519 seed. */
 export const publicKeyOf = (seed: Uint8Array): Uint8Array => {
-  const key = createPrivateKey({
-    key: Buffer.concat([PKCS8_PREFIX, seed]),
-    format: 'der',
-    type: 'pkcs8',
-  });
-  const spki = createPublicKey(key).export({ format: 'der', type: 'spki' });
-  return new Uint8Array(spki.subarray(-32));
+  const key = createPrivateKey({ key: seed, format: 'raw-private', asymmetricKeyType: 'ed25519' });
+  return new Uint8Array(createPublicKey(key).export({ format: 'raw-public' }));
 };
 
 /** The seed and its public key in libp2p's protobuf. */

@@ -93,10 +93,9 @@ const serve = (
       Promise.all(accepts),
     );
     isIdle.catch(() => undefined);
-    const timer = new AbortController();
-    const late = sleep(context.settings.closeFlushMs, undefined, { signal: timer.signal });
-    late.catch(() => undefined);
-    await Promise.race([isIdle, late]).finally(() => timer.abort());
+    const late = Promise.withResolvers<void>();
+    using _timer = setTimeout(late.resolve, context.settings.closeFlushMs);
+    await Promise.race([isIdle, late.promise]);
   };
 };
 
