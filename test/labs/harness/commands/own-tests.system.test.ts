@@ -120,7 +120,7 @@ it.each([
   await sleep(suspendedMs);
   // The signal is repeated until the process is gone, because a busy computer may suspend it late.
   using _signals = setInterval(
-    () => Promise.try(() => process.kill(pid, 'SIGCONT')).catch(() => {}),
+    () => void Promise.try(() => process.kill(pid, 'SIGCONT')).catch(() => {}),
     20,
   );
   expect(await within('the end', ended)).toMatchObject({ code: 0 });

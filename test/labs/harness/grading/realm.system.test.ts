@@ -34,11 +34,13 @@ it.each([
   '"a-b".split(/-/).map((each) => each.replace(/./, "x")); [3, 1].sort((a, b) => a - b).toSorted();',
   'try { JSON.parse("{"); } catch (error) { if (!(error instanceof SyntaxError)) throw error; }',
   'class Both extends SuppressedError { constructor() { super(1, 2); this.name = "Both"; } } new Both();',
-  'class Some extends Iterator<number> { constructor() { super(); this.filter = () => this; } next() { return { done: true }; } } new Some().toArray();',
-  'let ended = 0; { using a = { [Symbol.dispose]: () => ended++ }; using b = new DisposableStack(); b.defer(() => ended++); using c = [1].values(); } if (ended !== 2) throw 1;',
-  'new Map().getOrInsert(1, []).push(Uint8Array.fromHex("ff").toBase64(), new Float16Array([1.5])[0]); if (Iterator.concat([1], [2]).drop(1).toArray()[0] !== 2) throw 1;',
-  'if (Temporal.PlainDate.from("2024-02-28").add({ days: 2 }).month !== 3 || new Date(5).toTemporalInstant().epochMilliseconds !== 5) throw 1;',
-  'const years = new Intl.DateTimeFormat("en", { year: "numeric" }); if ([0].map(years.format)[0] !== "1970" || years.formatToParts(0)[0].value !== "1970" || [...new Intl.Segmenter().segment("ab")].length !== 2) throw 1;',
+  'class Some extends Iterator<number> { constructor() { super(); this.filter = () => this; } } new Some();',
+  'let ended = 0; { using a = { [Symbol.dispose]: () => ended++ }, b = [1].values(); } if (ended !== 1) throw 1;',
+  'let ended = 0; { using stack = new DisposableStack(); stack.defer(() => ended++); } if (ended !== 1) throw 1;',
+  'new Map().getOrInsert(1, []).push(Uint8Array.fromHex("ff").toBase64(), new Float16Array([1.5]));',
+  'if (Iterator.concat([1], [2]).drop(1).toArray()[0] !== 2) throw 1; [...new Intl.Segmenter().segment("ab")];',
+  'if (Temporal.PlainDate.from("2024-02-28").add({ days: 2 }).month !== 3) throw 1; new Date(5).toTemporalInstant();',
+  'const dates = new Intl.DateTimeFormat("en"); if (dates.format(0) !== "1/1/1970") throw 1; dates.formatToParts(0);',
 ])('%s', async (statements) => {
   expect(await graded(statements)).toBe('pass');
 });

@@ -73,7 +73,11 @@ it.each([
   await Promise.all([once(tcp, 'listening'), once(udp, 'listening')]);
   const kit = path.join(makeEmptyFolder(), 'kit.cjs');
   writeFileSync(kit, attempting((tcp.address() as AddressInfo).port, udp.address().port));
-  const runner = createRunner(nodeHost, { kit, limits: { ...LIMITS, replyMs: DEADLINE_MS }, ...options });
+  const runner = createRunner(nodeHost, {
+    kit,
+    limits: { ...LIMITS, replyMs: DEADLINE_MS },
+    ...options,
+  });
   onTestFinished(() => runner.close());
   const reply = await runner.load({ script: '', filename: '' });
   expect(JSON.parse((reply as { message: string }).message)).toEqual({
