@@ -10,7 +10,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { mermaidScript } from '../../labs/harness/book/book.ts';
 import type { Page } from '../../labs/harness/book/contents.ts';
-import { unmarked } from '../../reference/host/text-encoding.ts';
+import { decodeText } from '../../reference/host/text-encoding.ts';
 import { bundlePage, type PageBundle } from '../../reference/picture/document.ts';
 import { ROOT } from '../../reference/start/bundle.mjs';
 import { readDeck, type Deck } from './deck.ts';
@@ -29,7 +29,7 @@ export const readDecks = (pages: readonly Page[]): Deck[] =>
     .filter((name) => /^[^.].*\.md$/i.test(name))
     .sort()
     .map((name) => {
-      const text = unmarked(readFileSync(join(ROOT, FOLDER, name))).toString();
+      const text = decodeText(readFileSync(join(ROOT, FOLDER, name)));
       return readDeck(`${FOLDER}/${name}`, text, pages);
     });
 

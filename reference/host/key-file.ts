@@ -33,7 +33,7 @@ import { diskAdvice } from './disk-advice.ts';
 import { writeFileDurably } from './durable-file.ts';
 import { whyUnreadable, whyUnwritable } from './file-reason.ts';
 import { isOpenMode, isOpenToOthers } from './private-file.ts';
-import { unmarked } from './plain-text.ts';
+import { decodeText } from './text-encoding.ts';
 
 export interface KeyFileOptions {
   /** The passphrase that seals the seed. It is normalised to NFC, so that it can be typed on different keyboards. */
@@ -203,7 +203,7 @@ const readText = async (
       if (!status.isFile()) throw unreadable(path, 'it is not a file');
       if (status.size === 0) throw empty(path);
       if (status.size > KEY_FILE_BYTES_MAX) throw unreadable(path, `it has ${status.size} bytes`);
-      return { text: unmarked(await file.readFile()).toString(), mode: status.mode };
+      return { text: decodeText(await file.readFile()), mode: status.mode };
     } finally {
       await file.close();
     }

@@ -11,7 +11,7 @@ import { Fault, type FaultCode } from '#contracts/faults.ts';
 import { removeFile, renameSync } from '#start/busy-files.mjs';
 import { fileAdvice } from './disk-advice.ts';
 import { whyUnwritable } from './file-reason.ts';
-import { unmarked } from './plain-text.ts';
+import { decodeText } from './text-encoding.ts';
 
 export interface OutputKind {
   /** Completes the sentence "FILE exists and is not ...". */
@@ -25,7 +25,7 @@ export interface OutputKind {
 /** A kind of text. The pattern sees no byte-order mark and no carriage returns, which git or an editor may add. */
 export const textKind = (name: string, pattern: RegExp): OutputKind => ({
   name,
-  matches: (begin) => pattern.test(unmarked(begin).toString().replaceAll('\r', '')),
+  matches: (begin) => pattern.test(decodeText(begin).replaceAll('\r', '')),
 });
 
 /** The most bytes of a file that `matches` receives. */

@@ -1,20 +1,7 @@
-/**
- * Reads a text file in the forms in which people and their programs save it: UTF-8 or UTF-16, with or without a
- * byte-order mark, plain or compressed by gzip.
- */
+/** Reads a text file as a stream. It may be compressed by gzip, and may begin with a byte-order mark. */
 import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
-import { encodingOf } from './text-encoding.ts';
-
-export { unmarked } from './text-encoding.ts';
-
-/** The compression formats that are refused, by their first bytes. */
-const PACKED: { readonly [begin: string]: string } = {
-  '504b0304': 'zip',
-  '425a6839': 'bzip2',
-  fd377a58: 'xz',
-  '28b52ffd': 'zstd',
-};
+import { markedEncoding, NOT_UTF8 } from './text-encoding.ts';
 
 /** The first bytes of an input, and all of it. */
 const peek = async (
@@ -35,27 +22,31 @@ const peek = async (
   return [head, whole()];
 };
 
-async function* decoded(encoding: string, input: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
-  const decoder = new TextDecoder(encoding);
-  for await (const chunk of input) yield Buffer.from(decoder.decode(chunk, { stream: true }));
+/** The input, unpacked if it is compressed by gzip. */
+export async function* gunzipped(input: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  const [head, whole] = await peek(input, 2);
+  const isGzip = head.toString('hex', 0, 2) === '1f8b';
+  yield* isGzip ? pipeline(Readable.from(whole), createGunzip(), () => undefined) : whole;
 }
 
-/** The text of a file as UTF-8, without a mark and unpacked. */
+/**
+ * The text of a file as UTF-8, unpacked and without a mark. Throws if it is not valid in the encoding of its mark. A
+ * file without a mark passes unchanged, so the caller must check it with `isUtf8`, and can then name the line.
+ */
 export async function* plainText(input: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
-  const [head, whole] = await peek(input, 4);
-  const begin = head.toString('hex', 0, 4);
-  if (Object.hasOwn(PACKED, begin)) {
-    throw new Error(`it is compressed by ${PACKED[begin]}: unpack it first`);
+  const [head, whole] = await peek(gunzipped(input), 3);
+  const encoding = markedEncoding(head);
+  if (encoding === undefined) {
+    // UTF-16 without a mark would pass `isUtf8`, but its first line has zeros.
+    if (head.find((byte) => byte === 0 || byte === 0x0a) === 0) throw new Error(NOT_UTF8);
+    return yield* whole;
   }
-  if (begin.startsWith('1f8b')) {
-    const unpacked = pipeline(Readable.from(whole), createGunzip(), () => undefined);
-    yield* plainText(unpacked as AsyncIterable<Buffer>);
-  } else if (encodingOf(head) !== 'utf-8') yield* decoded(encodingOf(head), whole);
-  else if (begin.startsWith('efbbbf')) {
-    let isFirst = true;
-    for await (const chunk of whole) {
-      yield isFirst ? chunk.subarray(3) : chunk;
-      isFirst = false;
-    }
-  } else yield* whole;
+  const decoder = new TextDecoder(encoding, { fatal: true });
+  try {
+    for await (const chunk of whole) yield Buffer.from(decoder.decode(chunk, { stream: true }));
+    decoder.decode();
+  } catch (cause) {
+    const isInvalid = (cause as NodeJS.ErrnoException).code === 'ERR_ENCODING_INVALID_ENCODED_DATA';
+    throw isInvalid ? new Error(NOT_UTF8, { cause }) : cause;
+  }
 }

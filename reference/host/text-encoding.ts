@@ -1,18 +1,26 @@
-/** Detects whether text is UTF-8 or UTF-16, and converts it. It needs no stream, so a browser can use it too. */
+/** Turns bytes into text. They are UTF-8, unless a byte-order mark names UTF-16. The workbench uses this too. */
 
-/**
- * Detects the encoding of a text from its first bytes. Without a byte order mark, it relies on the fact that every
- * second byte of UTF-16 is 0 in most texts.
- */
-export const encodingOf = (head: Buffer): 'utf-8' | 'utf-16le' | 'utf-16be' => {
-  const begin = head.toString('hex', 0, 2);
-  if (/^(fffe|[^0].00)$/.test(begin)) return 'utf-16le';
-  return /^(feff|00[^0].)$/.test(begin) ? 'utf-16be' : 'utf-8';
+const MARKS = { 'utf-8': 'efbbbf', 'utf-16le': 'fffe', 'utf-16be': 'feff' };
+
+/** The refusal of a file that is not valid in its encoding, in words that can follow the name of the file. */
+export const NOT_UTF8 = 'it is not in UTF-8: save the file again with the encoding UTF-8';
+
+/** The encoding that the byte-order mark at the start names, or undefined if there is no mark. */
+export const markedEncoding = (bytes: Uint8Array): string | undefined => {
+  const start = bytes.subarray(0, 3).toHex();
+  return Object.entries(MARKS).find(([, mark]) => start.startsWith(mark))?.[0];
 };
 
-/** Converts a short text that is already in memory to UTF-8 without a byte order mark. */
-export const unmarked = (bytes: Buffer): Buffer => {
-  const encoding = encodingOf(bytes);
-  if (encoding !== 'utf-8') return Buffer.from(new TextDecoder(encoding).decode(bytes));
-  return bytes.toString('hex', 0, 3) === 'efbbbf' ? bytes.subarray(3) : bytes;
+/** The text without its mark. An invalid byte becomes U+FFFD, so use `validText` for names and amounts. */
+export const decodeText = (bytes: Uint8Array): string =>
+  new TextDecoder(markedEncoding(bytes)).decode(bytes);
+
+/** Like `decodeText`, but returns undefined for an invalid byte, and for the zeros of UTF-16 without a mark. */
+export const validText = (bytes: Uint8Array): string | undefined => {
+  try {
+    const text = new TextDecoder(markedEncoding(bytes), { fatal: true }).decode(bytes);
+    return text.includes('\0') ? undefined : text;
+  } catch {
+    return undefined;
+  }
 };

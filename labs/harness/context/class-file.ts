@@ -7,7 +7,7 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { Fault, messageOf } from '#contracts/faults.ts';
-import { unmarked } from '#reference/host/plain-text.ts';
+import { NOT_UTF8, validText } from '#reference/host/text-encoding.ts';
 import type { Penalty } from './schedule-text.ts';
 
 export { isOfClass, normalName, questionsSeed } from './seed-rules.ts';
@@ -141,7 +141,9 @@ export const readClassFile = (folder: string, onUnread?: OnUnread): ClassFile | 
   if (status.size > BYTES_MAX) {
     throw damaged(file, `it has ${status.size} bytes; a class file has at most ${BYTES_MAX}`);
   }
-  return parseClassFile(file, unmarked(readFileSync(path)).toString(), onUnread);
+  const text = validText(readFileSync(path));
+  if (text === undefined) throw damaged(file, NOT_UTF8);
+  return parseClassFile(file, text, onUnread);
 };
 
 /** The seed for answers whose questions are unknown. Any value will do, as long as it is always the same. */

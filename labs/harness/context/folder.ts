@@ -15,7 +15,7 @@ import {
   statSync,
 } from 'node:fs';
 import { dirname, isAbsolute, join, relative } from 'node:path';
-import { unmarked } from '#reference/host/plain-text.ts';
+import { decodeText } from '#reference/host/text-encoding.ts';
 import { removeFile } from '#start/busy-files.mjs';
 import { hashOf, isReleasedStub } from './released-stubs.ts';
 
@@ -81,12 +81,8 @@ export const removeFiles = (folder: string, names: readonly string[]): void => {
   }
 };
 
-/**
- * Reads a file without the differences that editors introduce in the encoding and the line ends. It decodes byte by
- * byte, so it also works for files that are not text.
- */
-const textAt = (path: string): string =>
-  unmarked(readFileSync(path)).toString('latin1').replaceAll('\r\n', '\n');
+/** Reads a file without the differences that editors introduce in the encoding and the line ends. */
+const textAt = (path: string): string => decodeText(readFileSync(path)).replaceAll('\r\n', '\n');
 
 /** Whether both folders hold the same text under that name. */
 export const isSameFile = (left: string, right: string, name: string): boolean => {
@@ -98,6 +94,5 @@ export const isSameFile = (left: string, right: string, name: string): boolean =
 export const isStubIn = (folder: string, stub: string, name: string): boolean => {
   const path = join(folder, name);
   if (!statSync(path, { throwIfNoEntry: false })?.isFile()) return false;
-  const text = unmarked(readFileSync(path)).toString().replaceAll('\r\n', '\n');
-  return isSameFile(folder, stub, name) || isReleasedStub(hashOf(text));
+  return isSameFile(folder, stub, name) || isReleasedStub(hashOf(textAt(path)));
 };

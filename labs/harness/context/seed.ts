@@ -6,6 +6,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf } from '#contracts/faults.ts';
+import { decodeText } from '#reference/host/text-encoding.ts';
 import { isOfClass, SEED_FILE, seedInText, seedText } from './seed-rules.ts';
 
 export { SEED_FILE, seedFor } from './seed-rules.ts';
@@ -16,10 +17,7 @@ export { SEED_FILE, seedFor } from './seed-rules.ts';
  */
 export const seedIn = (folder: string): string | undefined => {
   const path = join(folder, SEED_FILE);
-  if (!existsSync(path)) return undefined;
-  // Reading byte by byte also handles UTF-16: a byte-order mark has no letter, and the other extra bytes are zeros.
-  const text = readFileSync(path, 'latin1').replaceAll('\0', '');
-  return seedInText(text);
+  return existsSync(path) ? seedInText(decodeText(readFileSync(path))) : undefined;
 };
 
 /**

@@ -4,7 +4,7 @@
  */
 import { SEED_FILE, seedInText } from '../../harness/context/seed-rules.ts';
 import { SCHEDULES_FILE } from '../../harness/world/schedules-file.ts';
-import { unmarked } from '../../../reference/host/text-encoding.ts';
+import { validText } from '../../../reference/host/text-encoding.ts';
 import type { Texts } from '../grader/protocol.ts';
 import type { LabEntry } from '../data.ts';
 import type { Folder } from './work.ts';
@@ -76,11 +76,10 @@ const labFoldersOf = (
     : [];
 };
 
-/** Throws for any encoding but UTF-8 and UTF-16, because a guess could change letters unnoticed. */
+/** Throws for any encoding but UTF-8 and marked UTF-16, because a guess could change letters unnoticed. */
 const textOf = async (upload: Upload): Promise<string> => {
-  const bytes = unmarked(Buffer.from(await upload.read()));
-  const text = bytes.toString();
-  if (text.includes('\0') || !bytes.equals(Buffer.from(text))) {
+  const text = validText(new Uint8Array(await upload.read()));
+  if (text === undefined) {
     throw new Error(
       `${upload.path} is not in the encoding UTF-8. Save it as UTF-8 in your editor.`,
     );

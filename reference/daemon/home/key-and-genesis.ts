@@ -19,7 +19,7 @@ import { writeFileDurably } from '#reference/host/durable-file.ts';
 import { openAcknowledged } from '#reference/host/acknowledged-file.ts';
 import { whyUnreadable, whyUnwritable } from '#reference/host/file-reason.ts';
 import { createKeyFile, readKeyFile } from '#reference/host/key-file.ts';
-import { unmarked } from '#reference/host/plain-text.ts';
+import { decodeText, NOT_UTF8, validText } from '#reference/host/text-encoding.ts';
 import { readRegular } from '#reference/host/regular-file.ts';
 import { hasStore } from '#reference/host/store-folder.ts';
 import { isKeyCopiedIn, noteWithKey } from '#reference/node/durable/acknowledging.ts';
@@ -220,7 +220,9 @@ export const readHomeNetwork = async (home: Home): Promise<Network> => {
     },
   );
   try {
-    return parseNetwork(home.networkPath, unmarked(bytes));
+    const text = validText(bytes);
+    if (text === undefined) throw new Fault('network_invalid', `${home.networkPath}: ${NOT_UTF8}`);
+    return parseNetwork(home.networkPath, Buffer.from(text));
   } catch (error) {
     if (!(error instanceof Fault)) throw error;
     throw new Fault(error.code, `${error.message}, and put it in its place`, { cause: error });
@@ -236,7 +238,7 @@ export const writeNetwork = async (home: Home, genesis: Genesis): Promise<Networ
   const network = readNetwork(Buffer.from(text), contentLayer(), publicKeyOf);
   const existing = await readRegular(home.networkPath, CONTENT_BYTES_MAX).then(
     // An editor may have changed its line ends.
-    (bytes) => `${unmarked(bytes).toString().replaceAll('\r', '').trimEnd()}\n`,
+    (bytes) => `${decodeText(bytes).replaceAll('\r', '').trimEnd()}\n`,
     (error: NodeJS.ErrnoException) => (error.code === 'ENOENT' ? undefined : error.message),
   );
   if (existing === text) return network;

@@ -2,11 +2,10 @@
  * Reads the passphrase that seals (encrypts) a node's key: from an environment variable, from a file that a variable
  * names, or at the terminal.
  */
-import { isUtf8 } from 'node:buffer';
 import { existsSync } from 'node:fs';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import { readKeyFile } from '#reference/host/key-file.ts';
-import { unmarked } from '#reference/host/plain-text.ts';
+import { decodeText, NOT_UTF8 } from '#reference/host/text-encoding.ts';
 import { typedPath } from '#reference/terminal/path.ts';
 import { readNamed } from '#reference/terminal/read-input.ts';
 import type { Home } from './home.ts';
@@ -19,7 +18,7 @@ const PASSPHRASE_BYTES_MAX = 65_536;
  * The given passphrase, or else those of the file at `path`. A file gives several to try:
  *   - its text without a byte-order mark
  *   - the text that released versions read there, because they sealed keys with it
- *   - its text without the blank lines and spaces at the end, and in the encoding of Windows if it is no UTF-8
+ *   - its text without the blank lines and spaces at the end
  */
 const passphrasesIn = async (given?: string, path?: string): Promise<readonly string[]> => {
   if (given !== undefined) return [given];
@@ -28,9 +27,8 @@ const passphrasesIn = async (given?: string, path?: string): Promise<readonly st
   const bytes = await readNamed(file, PASSPHRASE_BYTES_MAX).catch((error: unknown) => {
     throw new Fault('key_unreadable', `the passphrase file ${path}: ${messageOf(error)}`);
   });
-  const texts = [unmarked(bytes), bytes].map((each) => each.toString().replace(/\r?\n$/, ''));
-  const encoding = isUtf8(unmarked(bytes)) ? 'utf-8' : 'windows-1252';
-  return [...texts, new TextDecoder(encoding).decode(unmarked(bytes)).trimEnd()];
+  const text = decodeText(bytes);
+  return [...[text, bytes.toString()].map((each) => each.replace(/\r?\n$/, '')), text.trimEnd()];
 };
 
 const ofEnvironment = (): Promise<readonly string[]> =>
@@ -55,7 +53,11 @@ export const nextPassphrase = async (wasSealed: boolean): Promise<string | undef
     process.env['MURMURATION_NEW_PASSPHRASE'],
     process.env['MURMURATION_NEW_PASSPHRASE_FILE'],
   );
-  return (given.length > 0 || wasSealed ? given : await ofEnvironment()).at(-1);
+  const secret = (given.length > 0 || wasSealed ? given : await ofEnvironment()).at(-1);
+  if (secret?.includes('\uFFFD') || secret?.includes('\0')) {
+    throw new Fault('usage', `the new passphrase cannot be read, because ${NOT_UTF8}`);
+  }
+  return secret;
 };
 
 /** Asks twice, because a typing mistake would lock the key permanently. Returns undefined without a terminal. */

@@ -8,7 +8,7 @@ import { Fault } from '#contracts/faults.ts';
 import type { AddressBook } from '#contracts/surroundings.ts';
 import { writeFileDurably } from '#reference/host/durable-file.ts';
 import { whyUnreadable } from '#reference/host/file-reason.ts';
-import { unmarked } from '#reference/host/plain-text.ts';
+import { decodeText } from '#reference/host/text-encoding.ts';
 import { readRegular } from '#reference/host/regular-file.ts';
 import { parseAddress } from '#reference/host/transport/address.ts';
 import { printWarning } from '#reference/terminal/print.ts';
@@ -50,7 +50,7 @@ const pathIn = ({ directory }: Home): string => join(directory, START_FILE);
 export const readStartFile = async (home: Home): Promise<StartFile> => {
   const path = pathIn(home);
   try {
-    return schema.parse(JSON.parse(unmarked(await readRegular(path, FILE_BYTES_MAX)).toString()));
+    return schema.parse(JSON.parse(decodeText(await readRegular(path, FILE_BYTES_MAX))));
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT') return EMPTY;

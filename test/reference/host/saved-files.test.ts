@@ -2,6 +2,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import { nextPassphrase } from '#reference/daemon/home/passphrases.ts';
 import { createKeyFile } from '#reference/host/key-file.ts';
 import { cleanUp, inProcess, resultOf, ROOT, temporary } from '#test/support/command.ts';
 import { copyAll } from '#test/support/copy.ts';
@@ -21,6 +22,7 @@ const SAVED: readonly (readonly [string, (text: string) => Buffer])[] = [
   ['with line ends of Windows', (text) => Buffer.from(withCrlf(text))],
   ['with a byte-order mark and no last line end', (text) => Buffer.from(`\uFEFF${text.trimEnd()}`)],
   ['in UTF-16', (text) => Buffer.from(`\uFEFF${withCrlf(text)}`, 'utf16le')],
+  ['in UTF-16 BE', (text) => Buffer.from(`\uFEFF${text}`, 'utf16le').swap16()],
 ];
 
 describe.each(SAVED)('a file saved %s', (name, save) => {
@@ -68,24 +70,41 @@ describe.each(SAVED)('a file saved %s', (name, save) => {
   });
 });
 
-it('a passphrase is found in a file with a blank line more, and in the encoding of Windows', async () => {
+it('a passphrase is found in a file with a blank line more', async () => {
   mkdirSync(at('zoe'));
   await createKeyFile(at('zoe/key.json'), { passphrase: 'Zoë', cost: 2 });
-  for (const text of [Buffer.from('Zoë \n\n'), Buffer.from('Zoë\r\n', 'latin1')]) {
-    writeFileSync(at('passphrase'), text);
-    vi.stubEnv('MURMURATION_PASSPHRASE_FILE', at('passphrase'));
-    expect(resultOf(await inProcess('init', 'data', at('zoe'), 'json'))).toMatchObject({
-      created: false,
-    });
-  }
+  writeFileSync(at('passphrase'), 'Zoë \n\n');
+  vi.stubEnv('MURMURATION_PASSPHRASE_FILE', at('passphrase'));
+  expect(resultOf(await inProcess('init', 'data', at('zoe'), 'json'))).toMatchObject({
+    created: false,
+  });
 });
 
-it('a list of members in an old encoding is refused, and not read with wrong letters', async () => {
-  writeFileSync(at('members.csv'), Buffer.from(`name,did\nZoë,did:key:x\n`, 'latin1'));
-  const words = ['network', 'x', 'members', at('members.csv'), 'data', at('ann')];
-  const { err } = await inProcess('init', ...words);
-  expect(err).toMatch(/line 2 is not in UTF-8: save the file again/);
-});
+it.each(['latin1', 'utf16le'] as const)(
+  'a new passphrase in %s without a mark is refused',
+  async (encoding) => {
+    writeFileSync(at('new passphrase'), 'Zoë', encoding);
+    vi.stubEnv('MURMURATION_NEW_PASSPHRASE_FILE', at('new passphrase'));
+    await expect(nextPassphrase(true)).rejects.toThrow('not in UTF-8: save the file again');
+  },
+);
+
+const MEMBERS = 'name,did\nZoë,did:key:x\n';
+
+it.each([
+  ['Latin-1', Buffer.from(MEMBERS, 'latin1'), 'line 2'],
+  ['Latin-1 after the mark of UTF-8', Buffer.from(`\xEF\xBB\xBF${MEMBERS}`, 'latin1'), 'it'],
+  ['UTF-16 without a mark', Buffer.from(MEMBERS.replace('ë', 'e'), 'utf16le'), 'it'],
+  ['UTF-16 that is cut off', Buffer.from(`\uFEFF${MEMBERS}`, 'utf16le').subarray(0, -1), 'it'],
+])(
+  'a list of members in %s is refused, and not read with wrong letters',
+  async (_, bytes, where) => {
+    writeFileSync(at('members.csv'), bytes);
+    const words = ['network', 'x', 'members', at('members.csv'), 'data', at('ann')];
+    const { err } = await inProcess('init', ...words);
+    expect(err).toContain(`${where} is not in UTF-8: save the file again`);
+  },
+);
 
 it('a text with letters that nobody can tell from others is read with a warning', async () => {
   const garden = join(ROOT, 'reference/operations/contract-language/examples/shared-garden.json');

@@ -7,7 +7,7 @@ import path from 'node:path';
 import * as z from 'zod';
 import { Fault } from '#contracts/faults.ts';
 import { textKind } from '#reference/host/output-file.ts';
-import { unmarked } from '#reference/host/plain-text.ts';
+import { NOT_UTF8, validText } from '#reference/host/text-encoding.ts';
 import { writeReportFile } from '../reports.ts';
 
 const HISTORY_FILE = 'history.json';
@@ -85,7 +85,8 @@ export type History = z.infer<typeof history>;
 export const readHistory = (out: string): History | undefined => {
   const file = path.join(out, HISTORY_FILE);
   if (!existsSync(file)) return undefined;
-  const text = unmarked(readFileSync(file)).toString();
+  const text = validText(readFileSync(file));
+  if (text === undefined) throw new Fault('usage', `${file}: ${NOT_UTF8}`);
   try {
     return history.parse(JSON.parse(text));
   } catch (error) {

@@ -2,7 +2,7 @@
  * Classifies a file of a student's submission by its name and its text: whether it came with the kit, and which lab it
  * belongs to.
  */
-import { unmarked } from '#reference/host/plain-text.ts';
+import { decodeText } from '#reference/host/text-encoding.ts';
 import { allLabs, findLab, LABS, ownNumberOf, type Lab } from '#labs/catalog.ts';
 import type { File } from './contents.ts';
 
@@ -102,7 +102,7 @@ export const labByPath = ({ path }: File, counting: readonly Lab[]): Lab | undef
 export const textOf = (file: File): Promise<string | undefined> =>
   file
     .read()
-    .then((bytes) => unmarked(bytes).toString().replaceAll(/\r\n?/g, '\n'))
+    .then((bytes) => decodeText(bytes).replaceAll(/\r\n?/g, '\n'))
     .catch(() => undefined);
 
 /**

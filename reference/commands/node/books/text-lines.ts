@@ -18,7 +18,10 @@ export async function* textLines(
   for await (const line of readLines(plainText(input), bytesMax)) {
     number += 1;
     if (line.length > bytesMax) throw new Error(`line ${number} is longer than a record`);
-    if (!isUtf8(line)) throw new Error(`line ${number} is not in UTF-8`);
+    if (!isUtf8(line))
+      throw new Error(
+        `line ${number} is not in UTF-8: save the file again with the encoding UTF-8`,
+      );
     const text = line.toString('utf8').trim();
     if (text !== '') yield { number, text };
   }

@@ -70,7 +70,9 @@ const PASSING: { readonly [name: string]: Files } = {
     'Content.ts': CODE,
     'answers.ts': `${ANSWERS}import './Content.ts';`,
   },
-  'UTF-16 with CR': { 'content.ts': Buffer.from(CODE.replaceAll('\n', '\r'), 'utf16le') },
+  'UTF-16 with CR': {
+    'content.ts': Buffer.from(`\uFEFF${CODE.replaceAll('\n', '\r')}`, 'utf16le'),
+  },
   'settings in the folder': adding('', {
     'package.json': '{ "type": "commonjs", "imports": { "#*": "./none.ts" } }',
     'tsconfig.json': '{ "compilerOptions": { "paths": { "#*": ["./none.ts"] } } }',

@@ -33,7 +33,11 @@ it('is shown for the file of the shown failure, whichever check failed first', a
 });
 
 it('is none that only the encoding of the file makes', async () => {
-  writeFileSync(join(folder, 'clock.ts'), '// größe\nexport const count: 1 = 2;\n', 'utf16le');
+  writeFileSync(
+    join(folder, 'clock.ts'),
+    '\uFEFF// größe\nexport const count: 1 = 2;\n',
+    'utf16le',
+  );
   expect(await problemAfter('clock.ts')).toMatchObject({
     line: 2,
     text: "Type '2' is not assignable to type '1'.",

@@ -150,7 +150,11 @@ describe('files', () => {
     ['UTF-8 with a byte-order mark', marked('utf8')],
     ['UTF-16', marked('utf16le')],
     ['UTF-16, high bytes first', (text: string) => marked('utf16le')(text).swap16()],
-    ['UTF-16 without a mark', (text: string) => Buffer.from(text, 'utf16le')],
+    ['Latin-1 in a comment', (text: string) => Buffer.from(`${text}// Zoë`, 'latin1')],
+    [
+      'UTF-8 with a mark, and Latin-1 in a comment',
+      (text: string) => Buffer.from(`\xEF\xBB\xBF${text}// Zoë`, 'latin1'),
+    ],
     ['CRLF', (text: string) => Buffer.from(text.replaceAll('\n', '\r\n'))],
     ['CR', (text: string) => Buffer.from(text.replaceAll('\n', '\r'))],
   ])('in %s', async (_, save) => {

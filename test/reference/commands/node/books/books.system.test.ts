@@ -161,7 +161,7 @@ describe('an export of a grant, an entry by it and a decided fork', () => {
     ['is cut off, compressed', (text: string) => gzipSync(text).subarray(0, -9), 'usage', /unexpected end of file/], // prettier-ignore
     ['has another encoding', (text: string) => Buffer.from(`${text}\n"\xe9"`, 'latin1'), 'usage', /line 9 is not in UTF-8/], // prettier-ignore
     ['is a backup', () => '{"kind":"murmuration/backup/1"}\n["a","b"]', 'usage', /is a backup, not an export: type .*restore FILE data DIR"/], // prettier-ignore
-    ['was packed', () => Buffer.from('504b030414', 'hex'), 'usage', /compressed by zip: unpack it/],
+    ['was packed', () => Buffer.from('504b03041400', 'hex'), 'usage', /it is not in UTF-8/],
   ])('that %s is refused in a line, once the rest is taken', async (_, spoil, status, words) => {
     const file = join(root, 'spoilt');
     writeFileSync(file, spoil(lines.join('\n')));
