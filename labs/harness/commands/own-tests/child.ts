@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseCLI, startVitest, type TestModule, type Vite } from 'vitest/node';
-import { unmarked } from '#reference/host/plain-text.ts';
+import { decodeText } from '#reference/host/text-encoding.ts';
 import { ROOT } from '#start/built.mjs';
 import { isTestFile } from '../../context/own-tests.ts';
 import type { Running } from '../../test-setup.ts';
@@ -42,7 +42,7 @@ const asGraded: Vite.Plugin = {
     return name.startsWith('#') ? this.resolve(name, inKit('labs/given.ts')) : undefined;
   },
   load: (file) =>
-    file.endsWith('.ts') || isTestFile(file) ? unmarked(readFileSync(file)).toString() : undefined,
+    file.endsWith('.ts') || isTestFile(file) ? decodeText(readFileSync(file)) : undefined,
 };
 
 const end = (outcome: Outcome): void => {

@@ -7,7 +7,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import ts from '@typescript/typescript6';
-import { unmarked } from '#reference/host/plain-text.ts';
+import { decodeText } from '#reference/host/text-encoding.ts';
 import { readOptions } from './compiler-options.ts';
 import { clearestOf, reasonOf } from './mistakes/diagnostics.ts';
 import { mistakeIn } from './mistakes/mistakes.ts';
@@ -23,8 +23,7 @@ const createHost = (): ts.CompilerHost => {
   const parsed = new Map<string, ts.SourceFile | undefined>();
   host.jsDocParsingMode = ts.JSDocParsingMode.ParseForTypeErrors;
   // By itself, the compiler would read UTF-16 without a byte-order mark as UTF-8.
-  host.readFile = (path) =>
-    existsSync(path) ? unmarked(readFileSync(path)).toString() : undefined;
+  host.readFile = (path) => (existsSync(path) ? decodeText(readFileSync(path)) : undefined);
   host.getSourceFile = (path, ...rest) => {
     if (!parsed.has(path)) parsed.set(path, getSourceFile(path, ...rest));
     return parsed.get(path);

@@ -1,6 +1,7 @@
 /** Decodes a source file, whichever encoding and line endings the editor used. */
 import { createReadStream } from 'node:fs';
-import { plainText } from '#reference/host/plain-text.ts';
+import { gunzipped } from '#reference/host/plain-text.ts';
+import { decodeText } from '#reference/host/text-encoding.ts';
 
 /**
  * Decodes text, and normalises line endings to `\n` as JavaScript does in template strings. Throws above `bytesMax`.
@@ -11,12 +12,12 @@ export const sourceText = async (
 ): Promise<string> => {
   const chunks: Buffer[] = [];
   let length = 0;
-  for await (const chunk of plainText(bytes)) {
+  for await (const chunk of gunzipped(bytes)) {
     chunks.push(chunk);
     length += chunk.length;
     if (length > bytesMax) throw new Error(`it has more than ${bytesMax} bytes`);
   }
-  return new TextDecoder().decode(Buffer.concat(chunks)).replaceAll(/\r\n?/g, '\n');
+  return decodeText(Buffer.concat(chunks)).replaceAll(/\r\n?/g, '\n');
 };
 
 export const readText = (file: string): Promise<string> => sourceText(createReadStream(file));
