@@ -57,11 +57,7 @@ const ledgerBy =
     /** The credit limit for the entry that is being judged. */
     let limit = 0n;
 
-    const rulesOf = (topic: Topic): Rules => {
-      const found = rules.get(topic) ?? create(() => limit, createPast());
-      rules.set(topic, found);
-      return found;
-    };
+    const rulesOf = (topic: Topic): Rules => rules.getOrInsertComputed(topic, () => create(() => limit, createPast()));
 
     /** Whether no author has signed two entries with one sequence number, counting this record too. */
     const hasNoFork = ({ topic, author, previous }: SignedRecord): boolean => {

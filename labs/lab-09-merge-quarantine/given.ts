@@ -25,8 +25,7 @@ export const families = (entries: readonly Entry[]): readonly (readonly Entry[])
   const groups = new Map<string, Entry[]>();
   for (const entry of entries) {
     const name = JSON.stringify([entry.author, entry.previous]);
-    if (!groups.has(name)) groups.set(name, []);
-    groups.get(name)!.push(entry);
+    groups.getOrInsert(name, []).push(entry);
   }
   return [...groups.values()];
 };

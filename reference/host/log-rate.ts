@@ -29,9 +29,7 @@ export const createLogRate = (): LogRate => {
 
   const windowOf = (now: number, event: string): Window => {
     const name = windows.has(event) || windows.size < EVENTS_MAX ? event : '';
-    const found = windows.get(name) ?? { beganAt: now, lines: 0, leftOut: 0 };
-    windows.set(name, found);
-    return found;
+    return windows.getOrInsertComputed(name, () => ({ beganAt: now, lines: 0, leftOut: 0 }));
   };
 
   return {

@@ -42,7 +42,7 @@ export const lookAhead = (events: readonly Event[]): ReadonlyMap<number, Lookahe
     }
     if (event.on === 'deliver') {
       entering.add(`${event.node} ${event.entry}`);
-      entered.set(event.node, (entered.get(event.node) ?? new Set()).add(event.entry));
+      entered.getOrInsertComputed(event.node, () => new Set()).add(event.entry);
     }
     if (event.on !== 'hear') continue;
     const { node } = event;

@@ -133,10 +133,6 @@ const rememberedVerify = (verify: Records['verify']): Records['verify'] => {
   const answers = new Map<string, boolean>();
   return (did, message, signature) => {
     const key = `${did} ${Buffer.from(message).toString('base64')} ${Buffer.from(signature).toString('base64')}`;
-    const known = answers.get(key);
-    if (known !== undefined) return known;
-    const answer = verify(did, message, signature);
-    answers.set(key, answer);
-    return answer;
+    return answers.getOrInsertComputed(key, () => verify(did, message, signature));
   };
 };

@@ -126,11 +126,8 @@ export const imagesOf = (initial: DiskImage, operations: readonly FileOperation[
   assert(unsynced.length <= UNSYNCED_NAMES_MAX, `${unsynced.length} names without a sync`);
 
   const possible = new Map<number, readonly Uint8Array[]>();
-  const contentsOf = (file: number): readonly Uint8Array[] => {
-    const known = possible.get(file) ?? contentsAfter(initial, operations, file);
-    possible.set(file, known);
-    return known;
-  };
+  const contentsOf = (file: number): readonly Uint8Array[] =>
+    possible.getOrInsertComputed(file, () => contentsAfter(initial, operations, file));
   const images: DiskImage[] = [];
   for (let choice = 0; choice < 2 ** unsynced.length; choice++) {
     const names = new Map(durable);

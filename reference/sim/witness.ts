@@ -71,17 +71,15 @@ export const createWitness = (now: () => number, liars: () => ReadonlySet<Did>):
     violations.push({ law, node: name, detail });
   };
 
-  const heldBy = ({ index }: NodePlace): Set<RecordId> => {
-    const known = held.get(index) ?? new Set();
-    held.set(index, known);
-    return known;
-  };
+  const heldBy = ({ index }: NodePlace): Set<RecordId> =>
+    held.getOrInsertComputed(index, () => new Set());
 
-  const lifeOf = (id: RecordId): Life => {
-    const life = lives.get(id) ?? { knownAtMs: now(), holders: new Set(), stableAtMs: undefined };
-    lives.set(id, life);
-    return life;
-  };
+  const lifeOf = (id: RecordId): Life =>
+    lives.getOrInsertComputed(id, () => ({
+      knownAtMs: now(),
+      holders: new Set(),
+      stableAtMs: undefined,
+    }));
 
   const checkNumber = (place: NodePlace, { topic, author, sequence, id }: SignedRecord): void => {
     if (liars().has(author)) return;

@@ -102,7 +102,7 @@ export type TermMarker = (
 export const createTermMarker = (terms: readonly Term[]): TermMarker => {
   const meanings = new Map<string, Term[]>();
   for (const term of terms) {
-    for (const form of spellingsOf(term)) meanings.set(form, [...(meanings.get(form) ?? []), term]);
+    for (const form of spellingsOf(term)) meanings.getOrInsert(form, []).push(term);
   }
   const pattern = patternOf(terms);
 

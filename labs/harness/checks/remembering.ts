@@ -5,9 +5,5 @@ export const remembering = <Input extends object, Value extends object>(
   compute: (input: Input) => Value,
 ): ((input: Input) => Value) => {
   const known = new WeakMap<Input, Value>();
-  return (input) => {
-    const value = known.get(input) ?? compute(input);
-    known.set(input, value);
-    return value;
-  };
+  return (input) => known.getOrInsertComputed(input, compute);
 };

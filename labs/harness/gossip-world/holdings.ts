@@ -10,7 +10,7 @@ const clockOf = (run: WorldRun, delivered: ReadonlySet<Entry>): { [author: strin
   for (const entry of delivered) {
     const facts = run.written[entry];
     if (!facts) continue;
-    numbers.set(facts.author, (numbers.get(facts.author) ?? new Set()).add(facts.sequence));
+    numbers.getOrInsertComputed(facts.author, () => new Set()).add(facts.sequence);
   }
   const clock: { [author: string]: number } = {};
   for (const [author, held] of numbers) {

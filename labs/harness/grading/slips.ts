@@ -53,8 +53,7 @@ const evidence = <Value>(
   key: string | Replaceable,
   gather: () => Promise<Value>,
 ): Promise<Value> => {
-  const known = gathered.get(code) ?? new Map<unknown, Promise<unknown>>();
-  gathered.set(code, known);
+  const known = gathered.getOrInsertComputed(code, () => new Map());
   if (!known.has(key)) {
     const value = runner.withOwnTimeLimit(gather);
     known.set(key, value);

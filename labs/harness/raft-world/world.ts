@@ -87,8 +87,7 @@ export const createWorld = (
 
   const sentBy = (from: string, to: string): Map<string, number> => {
     const way = `${from} ${to}`;
-    if (!sent.has(way)) sent.set(way, new Map());
-    return sent.get(way)!;
+    return sent.getOrInsertComputed(way, () => new Map());
   };
 
   const isSurplus = (request: string): boolean => {

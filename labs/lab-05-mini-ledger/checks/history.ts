@@ -129,8 +129,7 @@ export const entriesOf = (
   const ids: string[] = [];
   return moves.map((move): Entry => {
     const { author, sees, isOwnLast } = move;
-    const chain = chains.get(author) ?? [];
-    chains.set(author, chain);
+    const chain = chains.getOrInsertComputed(author, () => []);
     const id = idOf(`${author}#${chain.length + 1}`);
     const links = [...chain.slice(-1), ...sees.map((place) => ids[place]!)];
     if (isOwnLast) links.reverse();

@@ -28,9 +28,7 @@ const fitsOnce: Tools['fits'] = (key, text, signature) => {
   if (!(key instanceof Uint8Array)) return tools.fits(key, text, signature);
   if (known.size > KNOWN_MAX) known.clear();
   const question = JSON.stringify([hexOf(key), text, signature]);
-  const result = known.get(question) ?? tools.fits(key, text, signature);
-  known.set(question, result);
-  return result;
+  return known.getOrInsertComputed(question, () => tools.fits(key, text, signature));
 };
 
 export const watch = (): { readonly tools: Tools; readonly calls: readonly Call[] } => {

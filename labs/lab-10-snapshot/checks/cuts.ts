@@ -20,8 +20,7 @@ const readers = new WeakMap<Parts, Parts>();
 /** The code as it runs after a power cut: each `load` is the first call of a new program. */
 export const readerOf = (parts: Parts, start: Start): Parts => {
   const load = (disk: SimulatedDisk): unknown => functionsOf(start()).load(disk);
-  if (!readers.has(parts)) readers.set(parts, { ...parts, store: { load } });
-  return readers.get(parts)!;
+  return readers.getOrInsertComputed(parts, () => ({ ...parts, store: { load } }));
 };
 
 /** What `load` gave on one disk. */
@@ -90,8 +89,7 @@ const contentOf = ({ names, contents }: DiskImage, name: string): string | undef
  * them.
  */
 export const recoverFrom = (reader: Parts, image: DiskImage): Loaded => {
-  const root = readsOf.get(reader) ?? { next: new Map() };
-  readsOf.set(reader, root);
+  const root = readsOf.getOrInsertComputed(reader, () => ({ next: new Map() }));
   let known: Reads | undefined = root;
   while (known?.name !== undefined) known = known.next.get(contentOf(image, known.name));
   if (known?.result) return known.result;

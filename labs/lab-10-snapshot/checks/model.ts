@@ -241,8 +241,7 @@ const verdicts = new WeakMap<Parts, Map<string, boolean>>();
  * failure, and its result is cached.
  */
 const copesWith = (method: string, parts: Parts, start: Start): boolean => {
-  const known = verdicts.get(parts) ?? new Map<string, boolean>();
-  verdicts.set(parts, known);
+  const known = verdicts.getOrInsertComputed(parts, () => new Map());
   const random = createRandom(method);
   const passes = (): boolean =>
     refusalCheck
@@ -254,8 +253,7 @@ const copesWith = (method: string, parts: Parts, start: Start): boolean => {
     LATE_REFUSALS.filter(({ saves }) => saves[0]!.refusal!.method === method).every(
       (history) => !play(start, readerOf(parts, start), history, ALL_CUTS, true),
     );
-  if (!known.has(method)) known.set(method, passesQuietly(passes));
-  return known.get(method)!;
+  return known.getOrInsertComputed(method, () => passesQuietly(passes));
 };
 
 interface Played extends Explained {

@@ -168,9 +168,10 @@ const floods = new WeakMap<Parts, Map<string, Table>>();
 /** The table at the beginning. Many plays have the same invented peers, which are announced only once. */
 const startOf = (parts: Parts, play: Play): Table => {
   const key = [play.sybils, play.isSpread, play.isOneHost].join();
-  const known = floods.get(parts) ?? new Map<string, Table>();
-  const table = known.get(key) ?? quietly(() => flood(functionsOf(parts), play));
-  floods.set(parts, known.set(key, table));
+  const known = floods.getOrInsertComputed(parts, () => new Map());
+  const table = known.getOrInsertComputed(key, () =>
+    quietly(() => flood(functionsOf(parts), play)),
+  );
   return copyOf(play.leftover ? [...table, play.leftover] : table);
 };
 

@@ -66,8 +66,7 @@ const sceneLaws = new WeakMap<() => Parts, Map<Task, readonly Law[]>>();
 
 /** The laws that a program breaks in the scenes (fixed schedules) of a task. */
 const brokenInScenes = (load: () => Parts, task: Task): readonly Law[] => {
-  const known = sceneLaws.get(load) ?? new Map<Task, readonly Law[]>();
-  sceneLaws.set(load, known);
+  const known = sceneLaws.getOrInsertComputed(load, () => new Map());
   if (!known.has(task)) {
     const laws: Law[] = [];
     // A scene in which the code throws gives no evidence.

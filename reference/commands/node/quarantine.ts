@@ -92,11 +92,7 @@ const proofLine = (proof: Proof): string => {
 const printConflicts = (proofs: readonly Proof[]): readonly string[] => {
   if (proofs.length === 0) return ['no forks: nobody signed two records after the same record'];
   // All proofs of one fork begin with its smallest record.
-  const forks = new Map<string, Proof[]>();
-  for (const proof of proofs) {
-    const { id } = proof.records[0]!;
-    forks.set(id, [...(forks.get(id) ?? []), proof]);
-  }
+  const forks = Map.groupBy(proofs, ({ records }) => records[0]!.id);
   const lines = [...forks.values()].flatMap((each) => [
     ...each.map(proofLine),
     ...new Set(each.flatMap(effectLines)),

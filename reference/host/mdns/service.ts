@@ -142,8 +142,7 @@ const gather = (answers: readonly Answer[]) => {
       const found = instance(answer.name, answer.ttl ?? 0);
       found.target = answer.data.target;
       found.port = answer.data.port;
-    } else if (answer.type === 'A')
-      hosts.set(answer.name, [...(hosts.get(answer.name) ?? []), answer.data]);
+    } else if (answer.type === 'A') hosts.getOrInsert(answer.name, []).push(answer.data);
   }
   return { instances, hosts };
 };

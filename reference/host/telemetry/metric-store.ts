@@ -107,8 +107,7 @@ export const createMetricStore = ({ now }: MetricStoreOptions): Telemetry => {
     measure(histogram, value, label = '') {
       const known = distributions.get(histogram)!;
       const key = keyIn(known, label);
-      const found = known.get(key) ?? emptyOf(histogram);
-      known.set(key, found);
+      const found = known.getOrInsertComputed(key, () => emptyOf(histogram));
       const above = found.bounds.findIndex((bound) => value <= bound);
       found.counts[above === -1 ? found.bounds.length : above]! += 1;
       found.count += 1;

@@ -70,7 +70,7 @@ const createOwners = (claims: readonly GivenName[]) => {
   const marksOf = ({ name: text, look }: GivenName): readonly string[] => [look, text];
   const add = (claim: GivenName): void => {
     for (const mark of marksOf(claim)) {
-      owners.set(mark, [...(owners.get(mark) ?? []), claim.account]);
+      owners.getOrInsert(mark, []).push(claim.account);
     }
   };
   for (const claim of claims) add(claim);
@@ -87,11 +87,8 @@ export const createRegistry = (founding: Genesis['names']) => {
   /** The founding names with their looks. They are computed on demand: that takes time, and most networks need none. */
   let foundingClaims: readonly GivenName[] | undefined;
   const looks = new Map<string, readonly string[]>();
-  const looksIn = (text: string): readonly string[] => {
-    const found = looks.get(text) ?? looksOf(text);
-    looks.set(text, found);
-    return found;
-  };
+  const looksIn = (text: string): readonly string[] =>
+    looks.getOrInsertComputed(text, () => looksOf(text));
 
   return (
     notices: readonly Noticed<Named>[],

@@ -75,8 +75,9 @@ export const createCredits = ({
       if (known.count !== accepted.length) {
         known = { count: accepted.length, byCurrency: new Map() };
         for (const grant of grantsUntil(accepted.length)) {
-          const members = known.byCurrency.get(grant.currency) ?? new Set();
-          known.byCurrency.set(grant.currency, members.add(newest(grant.account)));
+          known.byCurrency
+            .getOrInsertComputed(grant.currency, () => new Set())
+            .add(newest(grant.account));
         }
       }
       return known.byCurrency.get(currency) ?? new Set();

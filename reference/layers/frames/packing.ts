@@ -42,9 +42,7 @@ const deflate = (frame: Uint8Array): Uint8Array => {
  */
 export const pack = (frame: Uint8Array): Uint8Array => {
   if (frame.length - LENGTH_BYTES <= PACK_BYTES_MIN) return frame;
-  const packed = packs.get(frame) ?? deflate(frame);
-  packs.set(frame, packed);
-  return packed;
+  return packs.getOrInsertComputed(frame, () => deflate(frame));
 };
 
 /** Whether a body is compressed. */

@@ -122,8 +122,7 @@ export const createWaitingRoom = (sizeMax: number): WaitingRoom => {
       waiters.set(record.id, { record, missing: new Set(missing) });
       perAuthor.set(record.author, (perAuthor.get(record.author) ?? 0) + 1);
       for (const link of missing) {
-        const set = dependents.get(link) ?? new Set();
-        dependents.set(link, set.add(record.id));
+        dependents.getOrInsertComputed(link, () => new Set()).add(record.id);
       }
       return displaced;
     },
@@ -146,7 +145,7 @@ export const createWaitingRoom = (sizeMax: number): WaitingRoom => {
         for (const link of [...record.parents, record.previous]) {
           if (link === null || !gone.has(link)) continue;
           missing.add(link);
-          dependents.set(link, (dependents.get(link) ?? new Set()).add(record.id));
+          dependents.getOrInsertComputed(link, () => new Set()).add(record.id);
         }
       }
     },

@@ -42,11 +42,8 @@ export const createChanges = (): Changes => ({
 export const EMPTY_TOPIC: TopicState = { accounts: new Map(), chains: new Map() };
 
 /** Returns the state of a topic, and creates it if there is none. */
-const openTopic = ({ topics }: LedgerState, topic: Topic): TopicState => {
-  let topicState = topics.get(topic);
-  if (!topicState) topics.set(topic, (topicState = { accounts: new Map(), chains: new Map() }));
-  return topicState;
-};
+const openTopic = ({ topics }: LedgerState, topic: Topic): TopicState =>
+  topics.getOrInsertComputed(topic, () => ({ accounts: new Map(), chains: new Map() }));
 
 /** Returns an account, and creates it if there is none. */
 export const openAccount = (state: LedgerState, topic: Topic, did: Did): Account => {

@@ -124,7 +124,7 @@ export const createDisputes = (rows: Rows, stands: (entry: StoredEntry) => boole
         filed.set(id, { ...disputeOrRefund, record: findEntry(rows, id)! });
       } else {
         const entry = disputeOrRefund.refunds;
-        refunds.set(entry, (refunds.get(entry) ?? new Set()).add(id));
+        refunds.getOrInsertComputed(entry, () => new Set()).add(id);
       }
     },
     /** Removes a record from the index, if it is there. */

@@ -64,9 +64,7 @@ export const createLimits = (genesis: Genesis): Limits => {
 
   const addLease = (grant: Grant, number: number): string => {
     const key = keyOf(ledgerTopic(grant.currency), grant.account);
-    const ofAccount = leases.get(key) ?? [];
-    leases.set(key, ofAccount);
-    ofAccount.push({ grant, number });
+    leases.getOrInsertComputed(key, () => []).push({ grant, number });
     return key;
   };
   for (const grant of genesis.grants) addLease(grant, 0);

@@ -35,8 +35,7 @@ export const createWaiting = <Item extends { readonly id: RecordId } = SignedRec
 
   const waitFor = (waiter: Waiter<Item>, missing: RecordId): void => {
     waiter.missing = missing;
-    const group = waitersFor.get(missing) ?? new Set();
-    waitersFor.set(missing, group.add(waiter));
+    waitersFor.getOrInsertComputed(missing, () => new Set()).add(waiter);
   };
 
   const remove = (id: RecordId): boolean => {

@@ -79,7 +79,7 @@ const authorsIn = (
   const authors = new Map<Topic, Set<Did>>();
   for (const { record } of decided.values()) {
     const { topic, author } = record;
-    authors.set(topic, (authors.get(topic) ?? new Set()).add(author));
+    authors.getOrInsertComputed(topic, () => new Set()).add(author);
   }
   return authors;
 };

@@ -20,11 +20,7 @@ const fingerprints = new WeakMap<readonly Tip[], string>();
 /** The fingerprint of a log: SHA-256 over its sorted tips (the last records of each author's chain). */
 export const fingerprintOf = (content: Content, knowledge: Knowledge): string => {
   const tips = knowledge.tips();
-  const known = fingerprints.get(tips);
-  if (known !== undefined) return known;
-  const fingerprint = content.hash(tipsText(tips));
-  fingerprints.set(tips, fingerprint);
-  return fingerprint;
+  return fingerprints.getOrInsertComputed(tips, () => content.hash(tipsText(tips)));
 };
 
 /** Whether a digest may have left authors out, because it has the maximum number of them. */

@@ -29,10 +29,8 @@ export const createTally: (electorate: {
 
   const getOrCreate = ({ epoch, version, id }: Pick<Vote, 'epoch' | 'version' | 'id'>) => {
     const key = `${epoch}/${version}`;
-    const ids: VotersById = versions.get(key) ?? new Map();
-    versions.set(key, ids);
-    const voters = ids.get(id) ?? new Set<AgentNumber>();
-    ids.set(id, voters);
+    const ids = versions.getOrInsertComputed(key, () => new Map());
+    const voters = ids.getOrInsertComputed(id, () => new Set());
     return { ids, voters };
   };
 

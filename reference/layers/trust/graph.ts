@@ -95,8 +95,7 @@ export const createGraph = ({ self, genesis, now }: Omit<TrustOptions, 'accessOf
       [outgoing, author, subject],
       [incoming, subject, author],
     ] as const) {
-      const edges = index.get(one) ?? new Map<Did, Edge>();
-      index.set(one, edges.set(other, edge));
+      index.getOrInsertComputed(one, () => new Map()).set(other, edge);
     }
     invalidate(author, subject);
   };

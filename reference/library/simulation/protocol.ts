@@ -107,9 +107,7 @@ export const createSimulation = <Message = unknown>(
 
   const pathOf = (from: string, to: string): Path => {
     const name = JSON.stringify([from, to]);
-    const known = paths.get(name) ?? path(from, to);
-    paths.set(name, known);
-    return known;
+    return paths.getOrInsertComputed(name, () => path(from, to));
   };
   const after = (delayMs: number, run: () => void): (() => void) =>
     scheduler.after(milliseconds('delayMs', delayMs), run);

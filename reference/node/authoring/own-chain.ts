@@ -67,11 +67,12 @@ export const createOwnChain = (options: OwnChainOptions): OwnChain => {
   /** The `lost` callback of each waiting call, keyed by the function that cancels its timer. */
   const waiting = new Map<Cancel, (error: Error) => void>();
 
-  const digestsIn = (topic: Topic): Digests => {
-    const found = digests.get(topic) ?? { peers: new Set<Did>(), longest: 0, isKnown: false };
-    digests.set(topic, found);
-    return found;
-  };
+  const digestsIn = (topic: Topic): Digests =>
+    digests.getOrInsertComputed(topic, () => ({
+      peers: new Set<Did>(),
+      longest: 0,
+      isKnown: false,
+    }));
 
   /** Whether there is nothing more to wait for. */
   const isOver = (topic: Topic, elapsedMs: number): boolean => {

@@ -50,10 +50,8 @@ export const createConfirmations = (options: ConfirmationsOptions): Confirmation
   const shown = new Map<Topic, readonly string[]>();
   const cache = new Map<Topic, { readonly version: string; readonly ids: ReadonlySet<RecordId> }>();
 
-  const shownIn = (topic: Topic): readonly string[] => {
-    if (!shown.has(topic)) shown.set(topic, load(PREFIX + topic)?.split(' ') ?? []);
-    return shown.get(topic)!;
-  };
+  const shownIn = (topic: Topic): readonly string[] =>
+    shown.getOrInsertComputed(topic, () => load(PREFIX + topic)?.split(' ') ?? []);
 
   const linksIn = (knowledge: Knowledge, id: RecordId): readonly RecordId[] =>
     knowledge.links?.(id) ?? linksOf(read(id)!);

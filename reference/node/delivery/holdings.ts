@@ -97,8 +97,7 @@ export const createHoldings = (options: HoldingsOptions): Holdings => {
 
   const onDigest = (peer: Did, digest: Digest): void => {
     const { topic } = digest;
-    const topics = byPeer.get(peer) ?? new Map<Topic, Holding>();
-    byPeer.set(peer, topics);
+    const topics = byPeer.getOrInsertComputed(peer, () => new Map());
     const kept = topics.get(topic) ?? { peer, topic, requests: 0, probed: new Map() };
     const fresh = { digest, receivedAtMs: options.monotonic(), tips: undefined, isPulled: false };
     const holding = Object.assign(kept, fresh);

@@ -138,9 +138,7 @@ export const createArchive = (options: ArchiveOptions, prefix: string): Archive 
     },
     forget(id, text) {
       tally = withoutEnd(tally, id);
-      const ids = givenUp.get(tally.arrival) ?? [];
-      givenUp.set(tally.arrival, ids);
-      ids.push(id);
+      givenUp.getOrInsertComputed(tally.arrival, () => []).push(id);
       return placed([
         { key: `record/${id}`, value: undefined },
         { key: `forgotten/${id}`, value: content.hash(text) },

@@ -64,11 +64,8 @@ export const createRecentRecords = (store: DurableStore, content: Content): Rece
     return content.hash(text) === value.slice(0, space) ? (JSON.parse(text) as Value) : undefined;
   };
 
-  const foundOf = (topic: Topic) => {
-    const known = found.get(topic) ?? { marks: [], kept: [] };
-    found.set(topic, known);
-    return known;
-  };
+  const foundOf = (topic: Topic) =>
+    found.getOrInsertComputed(topic, () => ({ marks: [], kept: [] }));
 
   /** Visits the values under a prefix, and adds the keys of damaged values to `damaged`. */
   const visit = async <Value>(

@@ -242,9 +242,7 @@ export const createRecordStore = (options: RecordStoreOptions): RecordStore => {
         return isTaken;
       }, resumed?.point.tally);
       const { aside, repairs } = await added.load(({ topic, id }) => {
-        const ids = closed.get(topic) ?? [];
-        closed.set(topic, ids);
-        ids.push(id);
+        closed.getOrInsertComputed(topic, () => []).push(id);
         return true;
       });
       for (const [topic, text] of await entriesUnder(store, 'own/')) {

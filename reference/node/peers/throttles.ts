@@ -26,9 +26,8 @@ export const createThrottles = (gossips: Gossips, monotonic: Host['monotonic']):
   const note = (peer: Did, topic: Topic, throttle: Throttle): void => {
     // Only open topics are recorded, because a peer can invent any number of topics.
     if (!gossips.has(topic)) return;
-    const topics = timesMs.get(peer) ?? new Map<Topic, Map<Throttle, number>>();
-    timesMs.set(peer, topics);
-    topics.set(topic, (topics.get(topic) ?? new Map()).set(throttle, monotonic()));
+    const topics = timesMs.getOrInsertComputed(peer, () => new Map());
+    topics.getOrInsertComputed(topic, () => new Map()).set(throttle, monotonic());
   };
 
   return {

@@ -114,8 +114,7 @@ export const effectOfChoice = (node: Node, fork: ConflictView, head: RecordId): 
   const chosen = new Set(pathTo(node, head, fork.records[0]!.sequence - 1));
   const children = new Map<RecordId | null, RecordId[]>();
   for (const { record } of rows) {
-    if (!children.has(record.previous)) children.set(record.previous, []);
-    children.get(record.previous)!.push(record.id);
+    children.getOrInsert(record.previous, []).push(record.id);
   }
   // The branch goes on after the head, up to its end or its next fork.
   let next = children.get(head) ?? [];

@@ -38,8 +38,7 @@ export const forkedKeys = (node: Node): readonly ForkedKey[] => {
   const chains = new Map<string, ConflictView[]>();
   for (const fork of all) {
     const chain = `${fork.conflict.topic} ${fork.conflict.author}`;
-    if (!chains.has(chain)) chains.set(chain, []);
-    chains.get(chain)!.push(fork);
+    chains.getOrInsert(chain, []).push(fork);
   }
   return [...chains.values()].map((forks) => {
     forks.sort((one, other) => one.records[0]!.sequence - other.records[0]!.sequence);

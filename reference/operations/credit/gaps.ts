@@ -103,8 +103,7 @@ export const gapChangesIn = (
   const byAccount = new Map<Did, CausedChange[]>();
   for (const change of [...ruledChanges(node, topic), ...paid]) {
     if (change.amount === 0n) continue;
-    if (!byAccount.has(change.account)) byAccount.set(change.account, []);
-    byAccount.get(change.account)!.push(change);
+    byAccount.getOrInsert(change.account, []).push(change);
   }
   return byAccount;
 };

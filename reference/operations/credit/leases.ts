@@ -76,8 +76,7 @@ export const creditLinesIn = (node: Node, currency: string): ((account: Did) => 
   const leases = new Map<Did, Lease[]>();
   const add = (grants: readonly Grant[], certificate: number, atMs: number): void => {
     for (const grant of grants.filter((each) => each.currency === currency)) {
-      if (!leases.has(grant.account)) leases.set(grant.account, []);
-      leases.get(grant.account)!.push({ ...termsOf(grant), certificate, atMs });
+      leases.getOrInsert(grant.account, []).push({ ...termsOf(grant), certificate, atMs });
     }
   };
   add(node.network.genesis.grants, 0, 0);

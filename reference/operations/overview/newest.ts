@@ -44,11 +44,8 @@ export const createNewest = (node: Node, topic: Topic): Newest => {
     return { timestamp: record.timestamp, links: linksOf(record) };
   };
 
-  const dated = (id: RecordId): Dated => {
-    const found = current.get(id) ?? earlier.get(id) ?? read(id);
-    current.set(id, found);
-    return found;
-  };
+  const dated = (id: RecordId): Dated =>
+    current.getOrInsertComputed(id, () => earlier.get(id) ?? read(id));
 
   /** The date of a record, or its estimate. A chain of wrong dates may be too long for recursion. */
   const timeOf = (first: RecordId, nowMs: number): number => {

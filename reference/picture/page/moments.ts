@@ -8,11 +8,8 @@ import type { Recording } from '../recording.ts';
 
 const known = new WeakMap<Recording, Moments>();
 
-export const momentsOf = (recording: Recording): Moments => {
-  const found = known.get(recording) ?? computed(recording);
-  known.set(recording, found);
-  return found;
-};
+export const momentsOf = (recording: Recording): Moments =>
+  known.getOrInsertComputed(recording, () => computed(recording));
 
 /** Where a page opens: at the first moment that is wrong, or else at the last change of a view, or at the beginning. */
 export const opening = (recording: Recording): number => {

@@ -142,8 +142,7 @@ export const createInjector = (options: InjectorOptions): Injector => {
         lastFor(fault.forMs, stack(everywhere, fault.conditions, setEverywhere));
         break;
       case 'slow': {
-        const layers = atNode.get(fault.node) ?? [];
-        atNode.set(fault.node, layers);
+        const layers = atNode.getOrInsertComputed(fault.node, () => []);
         lastFor(
           fault.forMs,
           stack(layers, fault.conditions, () => setNode(fault.node)),

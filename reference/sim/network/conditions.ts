@@ -49,9 +49,7 @@ export const createConditionTable = (changes: Partial<Conditions>): ConditionTab
     of(from, to) {
       if (overrides.size === 0) return base;
       const name = nameOf(from, to);
-      const known = merged.get(name) ?? merge(base, overrides.get(name) ?? {});
-      merged.set(name, known);
-      return known;
+      return merged.getOrInsertComputed(name, () => merge(base, overrides.get(name) ?? {}));
     },
     set(wanted) {
       base = merge(base, wanted);

@@ -38,9 +38,7 @@ export const createTrafficBook = (): TrafficBook => {
 
   const of = (address: string | undefined): FrameCounts => {
     if (address === undefined) return all;
-    const known = each.get(address) ?? emptyTraffic();
-    each.set(address, known);
-    return known;
+    return each.getOrInsertComputed(address, () => emptyTraffic());
   };
 
   return {

@@ -46,8 +46,9 @@ const runOf = (nodes: Nodes, faultless: boolean, hasViews: boolean): ProtocolRun
       }
     },
     mayKnow(first, second) {
-      const reached = reaches.get(first.invokedAt) ?? reachOf(nodes.events, first);
-      reaches.set(first.invokedAt, reached);
+      const reached = reaches.getOrInsertComputed(first.invokedAt, () =>
+        reachOf(nodes.events, first),
+      );
       return (reached.get(second.node) ?? Infinity) < endOf(nodes.events, second);
     },
   };

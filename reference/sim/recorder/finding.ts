@@ -64,7 +64,7 @@ const lackIn = (events: readonly Event[], left: ReadonlySet<string>): About | un
   const nodes = [...new Set(taken.map(({ node }) => node))];
   const holders = new Map<string, Set<string>>();
   for (const { entry, node } of taken) {
-    holders.set(entry, (holders.get(entry) ?? new Set()).add(node));
+    holders.getOrInsertComputed(entry, () => new Set()).add(node);
   }
   for (const [entry, held] of holders) {
     const node = nodes.find((each) => !held.has(each));

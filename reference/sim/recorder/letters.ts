@@ -80,8 +80,7 @@ export const createLetters = (): Letters => {
     const letter: Letter = { key: keyOf(message), way, message, heardMs: [], isPart: false };
     noted.push({ atMs: way.atMs, letter, isHeard: false });
     const pair = `${way.node} ${way.to}`;
-    sent.set(pair, sent.get(pair) ?? []);
-    sent.get(pair)!.push(letter);
+    sent.getOrInsertComputed(pair, () => []).push(letter);
     return letter;
   };
 

@@ -68,11 +68,6 @@ const CLIENT: AgentNumber = MESSAGE_AGENTS_MAX;
 const bytesOf = (statement: string): Uint8Array =>
   Buffer.from(`murmuration/swarm/statement/1\0${statement}`);
 
-const remembered = <Value>(known: Map<string, Value>, key: string, compute: () => Value): Value => {
-  if (!known.has(key)) known.set(key, compute());
-  return known.get(key)!;
-};
-
 /** Keys that remember their results. Ed25519 is deterministic, so many runs can share them. */
 export const createSharedKeys = (): SwarmKeys => {
   const keys = createKeys(CLIENT + 1);
@@ -80,9 +75,9 @@ export const createSharedKeys = (): SwarmKeys => {
   const verified = new Map<string, boolean>();
   return {
     sign: (agent, message) =>
-      remembered(signed, `${agent} ${toHex(message)}`, () => keys.sign(agent, message)),
+      signed.getOrInsertComputed(`${agent} ${toHex(message)}`, () => keys.sign(agent, message)),
     verify: (agent, message, signature) =>
-      remembered(verified, `${agent} ${toHex(message)} ${toHex(signature)}`, () =>
+      verified.getOrInsertComputed(`${agent} ${toHex(message)} ${toHex(signature)}`, () =>
         keys.verify(agent, message, signature),
       ),
   };

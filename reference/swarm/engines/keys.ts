@@ -16,9 +16,7 @@ export const createKeys = (agents: number): SwarmKeys => {
 
   const pairOf = (agent: AgentNumber): Pair | undefined => {
     if (!Number.isSafeInteger(agent) || agent < 0 || agent >= agents) return undefined;
-    const pair = pairs.get(agent) ?? createPair(`key/${agent}`);
-    pairs.set(agent, pair);
-    return pair;
+    return pairs.getOrInsertComputed(agent, () => createPair(`key/${agent}`));
   };
 
   return {

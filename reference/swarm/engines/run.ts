@@ -50,7 +50,7 @@ export const summarize = (
     }
     if (version === start.version) continue;
     accepted.set(id, (accepted.get(id) ?? 0) + 1);
-    versions.set(version, (versions.get(version) ?? new Set()).add(id));
+    versions.getOrInsertComputed(version, () => new Set()).add(id);
   }
   return {
     seed,

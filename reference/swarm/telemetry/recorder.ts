@@ -69,15 +69,11 @@ export interface Recorder extends SwarmTelemetry {
 export const omittedOf = (totals: ReadonlyMap<string, Total>): number =>
   [...totals.values()].reduce((sum, { count, stored }) => sum + count - stored, 0);
 
-const entryOf = <Key, Value>(map: Map<Key, Value>, key: Key, create: () => Value): Value => {
-  if (!map.has(key)) map.set(key, create());
-  return map.get(key)!;
-};
-
 const createMetrics = () => {
   const numbers = new Map<string, Map<string, number>>();
   const histograms = new Map<string, Distribution>();
-  const valuesOf = (name: string) => entryOf(numbers, name, () => new Map<string, number>());
+  const valuesOf = (name: string) =>
+    numbers.getOrInsertComputed(name, () => new Map<string, number>());
 
   const reporting: Pick<SwarmTelemetry, 'count' | 'gauge' | 'measure'> = {
     count(name, by, label = '') {
@@ -138,7 +134,7 @@ export const createRecorder = (now: () => number): Recorder => {
   const open: { readonly stored: RecordedSpan | undefined; innerMs: number }[] = [];
 
   const span: SwarmTelemetry['span'] = (name, attributes = {}) => {
-    const total = entryOf(spanTotals, name, noTotal);
+    const total = spanTotals.getOrInsertComputed(name, noTotal);
     const outer = open.at(-1);
     const parent = outer?.stored;
     const beganAt = now();
@@ -175,7 +171,7 @@ export const createRecorder = (now: () => number): Recorder => {
     ...metrics.reporting,
     span,
     event(name, attributes) {
-      const total = entryOf(eventTotals, name, noTotal);
+      const total = eventTotals.getOrInsertComputed(name, noTotal);
       total.count++;
       if (total.stored === STORED_MAX) return;
       total.stored++;

@@ -141,7 +141,7 @@ export const openLines = (
 
 /** Every mark that differs from the last run. */
 export const changeLines = ({ changes = [] }: Cohort): readonly string[] =>
-  [...grouped(changes, (change) => [changeText(change)])].flatMap(([text, same]) =>
+  [...Map.groupBy(changes, (change) => changeText(change))].flatMap(([text, same]) =>
     line('changed', `${listed(same.map(({ student }) => student))}: ${text}`),
   );
 

@@ -16,7 +16,6 @@ import {
   type TableKind,
 } from '#reference/terminal/read-table.ts';
 import { readDue } from '../handout/due.ts';
-import { grouped } from '../report/grouped.ts';
 import { type Exported, exportedIn, EXPORTS, knownColumns } from './list-columns.ts';
 import { savedDay } from './saved-day.ts';
 import {
@@ -144,7 +143,7 @@ const tableIn = (text: string): Table => {
 };
 
 const repeatedIn = (names: readonly string[]): ReadonlySet<string> => {
-  const groups = grouped(names.filter(Boolean), (name) => [normalName(name)]);
+  const groups = Map.groupBy(names.filter(Boolean), (name) => normalName(name));
   return new Set([...groups.values()].filter((same) => same.length > 1).flat());
 };
 

@@ -155,7 +155,7 @@ const factsOf = (students: readonly GradedStudent[], look: Look): readonly Stude
 /** Everything to look at, the most urgent first. */
 export const concernsOf = ({ students, strays = [], changes = [] }: Cohort): readonly Concern[] => {
   const said = new Set(students.flatMap(({ flags }) => flags.map(({ text }) => text)));
-  const byName = grouped(students, ({ student }) => [student.name]);
+  const byName = Map.groupBy(students, ({ student }) => student.name);
   const concerns: readonly Concern[] = [
     {
       title: 'Changed since the last run',

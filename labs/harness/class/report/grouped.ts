@@ -1,15 +1,11 @@
-/** Groups items by key, in the order in which the keys first occur. An item with several keys is in several groups. */
+/** Like `Map.groupBy`, for items that may have no key or several. An item is in the group of each of its keys. */
 export const grouped = <Key, Item>(
   items: readonly Item[],
   keysOf: (item: Item) => readonly Key[],
 ): ReadonlyMap<Key, readonly Item[]> => {
   const groups = new Map<Key, Item[]>();
   for (const item of items) {
-    for (const key of keysOf(item)) {
-      const group = groups.get(key);
-      if (group) group.push(item);
-      else groups.set(key, [item]);
-    }
+    for (const key of keysOf(item)) groups.getOrInsert(key, []).push(item);
   }
   return groups;
 };

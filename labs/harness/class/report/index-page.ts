@@ -17,7 +17,6 @@ import {
 import { escaped, pageOf } from '../page.ts';
 import { type CheckCount, isSuspicious } from './checks.ts';
 import { type Concern, hasHandedIn } from './concerns.ts';
-import { grouped } from './grouped.ts';
 import type { Misconception } from './misconceptions.ts';
 import { MISTAKES_FILE, TALK_STYLE, talkOf } from './mistakes-page.ts';
 import type { SameText } from './same-text.ts';
@@ -73,9 +72,9 @@ const checksOf = (labs: readonly (readonly CheckCount[])[]): string => {
 
 const sameTextOf = (groups: readonly SameText[]): string => {
   const ofCode = groups.filter(({ answers }) => answers === undefined);
-  const bySet = grouped(ofCode, ({ students, kit = '' }) => [
+  const bySet = Map.groupBy(ofCode, ({ students, kit = '' }) =>
     JSON.stringify([students.map(({ student }) => student.name), kit]),
-  ]);
+  );
   const lines = [...bySet.values()].map((same) => {
     const { students, kit } = same[0]!;
     const labs = same.map(({ lab, share }) => `lab ${lab.number} (${Math.round(100 * share)} %)`);

@@ -9,7 +9,6 @@ import type { Check, Finding } from '#checkpoint';
 import { mutantsOf, solutionOf } from '../../matrix/subjects.ts';
 import type { Mutant } from '../../matrix/mutant.ts';
 import type { Cohort, GradedStudent } from '../cohort/graded.ts';
-import { grouped } from './grouped.ts';
 
 export interface Misconception {
   readonly lab: Lab;
@@ -42,7 +41,7 @@ const misconceptionsIn = async (
       const first = firstFinding(student, lab);
       return first?.id === check.id ? [{ student, finding: first.finding }] : [];
     });
-    return [...grouped(findings, ({ finding }) => [finding.diagnosis])].map(
+    return [...Map.groupBy(findings, ({ finding }) => finding.diagnosis)].map(
       ([diagnosis, same]) => ({
         lab,
         check,

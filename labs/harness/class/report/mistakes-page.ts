@@ -6,7 +6,6 @@ import type { Finding } from '#checkpoint';
 import { counted } from '../../context/layout.ts';
 import type { Cohort } from '../cohort/graded.ts';
 import { escaped, pageOf } from '../page.ts';
-import { grouped } from './grouped.ts';
 import { hasMutants, type Misconception } from './misconceptions.ts';
 
 export const MISTAKES_FILE = 'mistakes.html';
@@ -58,7 +57,7 @@ export const talkOf = ({ labs }: Cohort, misconceptions: readonly Misconception[
   const about = labs.every(hasMutants)
     ? 'The sentences in quotation marks are guesses at what these students believe.'
     : 'The folder <code>solutions</code> is missing in this kit. So this page says what is wrong, and not what the students may believe.';
-  const talks = [...grouped(misconceptions, ({ check }) => [check.id]).values()]
+  const talks = [...Map.groupBy(misconceptions, ({ check }) => check.id).values()]
     .sort((left, right) => studentsIn(right) - studentsIn(left))
     .slice(0, TALKS_MAX);
   return `<p class="faint">${about}</p>\n<div class="talk">${talks.map(checkTalkOf).join('\n')}</div>`;

@@ -125,10 +125,7 @@ const partsOf = (
 /** The parts as a text in which each name is replaced by a number, in the order of first use. */
 const textOf = (parts: readonly Part[]): string => {
   const numbers = new Map<string, number>();
-  const numberOf = (name: string): number => {
-    if (!numbers.has(name)) numbers.set(name, numbers.size);
-    return numbers.get(name)!;
-  };
+  const numberOf = (name: string): number => numbers.getOrInsert(name, numbers.size);
   return JSON.stringify(
     parts.map((part) => (typeof part === 'string' ? part : numberOf(part.name))),
   );

@@ -78,8 +78,8 @@ const meaningsIn = async (
     // In the lab's own folder, an import must find the same file as in `npm run lab`.
     for (const name of isFolderOf(lab, folder) ? names.slice(0, 1) : renamed) {
       if (lab.files.some((each) => isSameName(each, name))) continue;
-      if (!meanings.has(name)) meanings.set(name, []);
-      if (meanings.get(name)!.length < LAB_FILES_MAX) meanings.get(name)!.push(file);
+      const known = meanings.getOrInsert(name, []);
+      if (known.length < LAB_FILES_MAX) known.push(file);
     }
   }
   for (const name of lab.files) {

@@ -74,8 +74,8 @@ export const createHost = (
   };
   const send: Send = (_, to, value, said) => {
     sent.push({ to, said });
-    const messages = outbox.get(to) ?? new Set();
-    outbox.set(to, messages.add(JSON.stringify(value)));
+    const messages = outbox.getOrInsertComputed(to, () => new Set());
+    messages.add(JSON.stringify(value));
     if (messages.size <= MESSAGES_MAX) return;
     report({ type: 'failed', failure: floods(node, to, MESSAGES_MAX) });
     throw new Unusable();

@@ -88,11 +88,8 @@ export const guardLedger =
     const accountsOf = (topic: Topic, { balances }: Shown): readonly Did[] =>
       [...new Set([...reference.balances(topic).keys(), ...balances.keys()])].sort();
 
-    const shownIn = (topic: Topic): Shown => {
-      const shown = topics.get(topic) ?? { balances: new Map(), changes: 0, comparedAt: 0 };
-      topics.set(topic, shown);
-      return shown;
-    };
+    const shownIn = (topic: Topic): Shown =>
+      topics.getOrInsertComputed(topic, () => ({ balances: new Map(), changes: 0, comparedAt: 0 }));
 
     const onChange = (topic: Topic): void => {
       const shown = shownIn(topic);

@@ -39,9 +39,7 @@ export async function* causesFirst(lines: AsyncIterable<Line>): AsyncGenerator<L
     if (cause === undefined) heldIds.delete(line.claimed.id);
     else {
       heldIds.add(line.claimed.id);
-      const others = held.get(cause);
-      if (others) others.push(line);
-      else held.set(cause, [line]);
+      held.getOrInsertComputed(cause, () => []).push(line);
     }
     return cause === undefined;
   };

@@ -46,7 +46,7 @@ const notesOf = (happenings: readonly ConsensusHappening[], view: string): strin
       );
     } else {
       const action = actionOf(happening, view);
-      agentsByAction.set(action, [...(agentsByAction.get(action) ?? []), happening.agent]);
+      agentsByAction.getOrInsert(action, []).push(happening.agent);
     }
   }
   return [

@@ -143,14 +143,9 @@ export const createAgenda = ({ content, chain, certified, faultsMax }: AgendaOpt
   const votersOf = ({ id, body }: Proposal): readonly Did[] =>
     body.number === chain.next.number ? chain.proposal(id)!.voters : [];
 
-  const groupsOf = (records: readonly Proposal[]): readonly (readonly Proposal[])[] => {
-    const byKey = new Map<string, Proposal[]>();
-    for (const record of records) {
-      const key = keyOf(record.body.decision);
-      byKey.set(key, [...(byKey.get(key) ?? []), record]);
-    }
-    return [...byKey.values()];
-  };
+  const groupsOf = (records: readonly Proposal[]): readonly (readonly Proposal[])[] => [
+    ...Map.groupBy(records, ({ body }) => keyOf(body.decision)).values(),
+  ];
 
   /** Makes the agenda items for a group of equal proposals. `voters` gave binding votes, which count as approvals. */
   const itemsOf = (

@@ -16,12 +16,13 @@ import type { SignedRecord } from '#contracts/records.ts';
 
 /** Each fork as the sorted ids of its conflicting entries: those with the same topic, author and `previous`. */
 export const forksIn = (entries: readonly SignedRecord[]): readonly (readonly RecordId[])[] => {
-  const families = new Map<string, RecordId[]>();
-  for (const { id, topic, author, previous } of entries) {
-    const key = `${topic} ${author} ${previous}`;
-    families.set(key, [...(families.get(key) ?? []), id]);
-  }
-  return [...families.values()].filter((ids) => ids.length > 1).map((ids) => ids.sort());
+  const families = Map.groupBy(
+    entries,
+    ({ topic, author, previous }) => `${topic} ${author} ${previous}`,
+  );
+  return [...families.values()]
+    .filter((family) => family.length > 1)
+    .map((family) => family.map(({ id }) => id).sort());
 };
 
 /**

@@ -59,7 +59,7 @@ const indexOf = (payments: readonly Earlier[], keysOf: (payment: Earlier) => rea
   const index = new Map<string, Set<Earlier>>();
   for (const payment of payments) {
     for (const key of keysOf(payment).map((each) => `${payment.transfer} ${each}`)) {
-      index.set(key, (index.get(key) ?? new Set()).add(payment));
+      index.getOrInsertComputed(key, () => new Set()).add(payment);
     }
   }
   const setsOf = ({ transfers }: Line, keys: readonly string[]) =>
@@ -79,8 +79,7 @@ const indexOf = (payments: readonly Earlier[], keysOf: (payment: Earlier) => rea
     /** Takes the first matching payment out of `free`. A cursor skips those that were taken before. */
     take(line: Line, keys: readonly string[], free: Set<Earlier>): Earlier | undefined {
       for (const set of setsOf(line, keys)) {
-        const cursor = cursors.get(set) ?? set.values();
-        cursors.set(set, cursor);
+        const cursor = cursors.getOrInsertComputed(set, () => set.values());
         for (let next = cursor.next().value; next; next = cursor.next().value) {
           if (free.delete(next)) return next;
         }

@@ -64,8 +64,6 @@ export class Users {
   }
 
   private tasteFor(thing: Member | string): number {
-    const taste = this.tastes.get(thing) ?? pickFrom(this.chance, [0.15, 1, 1]);
-    this.tastes.set(thing, taste);
-    return taste;
+    return this.tastes.getOrInsertComputed(thing, () => pickFrom(this.chance, [0.15, 1, 1]));
   }
 }

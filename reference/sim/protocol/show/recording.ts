@@ -94,9 +94,9 @@ export const recordingOf = (world: World, stepsAt?: readonly number[]): Recordin
     const { from: node, to, body } = message;
     const text = valueText(body);
     const said = { type: tagOf(body) ?? 'message', entries: [], ids: [], text, label: text };
-    const place = places.get(message) ?? add({ on: 'say', node, to, said, fate: fateOf(message) });
-    places.set(message, place);
-    return place;
+    return places.getOrInsertComputed(message, () =>
+      add({ on: 'say', node, to, said, fate: fateOf(message) }),
+    );
   };
 
   const happeningOf = (node: string, cause: Cause): Happening => {

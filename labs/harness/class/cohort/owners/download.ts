@@ -6,7 +6,6 @@ import { type Dirent, existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { Fault } from '#contracts/faults.ts';
 import { allLabs } from '#labs/catalog.ts';
-import { grouped } from '../../report/grouped.ts';
 import { ARCHIVE } from '../../submissions/layout.ts';
 import type { Upload } from '../../submissions/open.ts';
 import { type FileName, LATE_IN_ILIAS, readFileName, type Sender, stemOf } from './file-names.ts';
@@ -59,7 +58,7 @@ const listingOf = (folder: string): readonly Dirent[] => {
  */
 const entriesIn = ({ path: folder, skipped = [] }: Folder): readonly Entry[] => {
   const areFolders = new Map(listingOf(folder).map((each) => [each.name, each.isDirectory()]));
-  const skippedIn = grouped(skipped, (file) => file.path.split('/', 1));
+  const skippedIn = Map.groupBy(skipped, (file) => file.path.split('/')[0]!);
   return [...new Set([...areFolders.keys(), ...skippedIn.keys()])]
     .filter((name) => name !== '' && !OF_SYSTEM.test(name))
     .sort()
@@ -176,9 +175,9 @@ export const deliveriesIn = async (
   const entries = entriesIn({ path: folder, skipped }).filter(({ name }) => !isOfClass(name));
   const gradescope = await readGradescope(folder);
   const around = entries.filter((entry) => !gradescope.has(entry.name) && holdsClass(entry));
-  const groups = grouped(
+  const groups = Map.groupBy(
     entries.filter((entry) => !around.includes(entry)),
-    ({ sender, attempt }) => [JSON.stringify([sender.platform, sender.account, attempt])],
+    ({ sender, attempt }) => JSON.stringify([sender.platform, sender.account, attempt]),
   );
   const here = [...groups.values()].map(deliveryOf).map((delivery) => {
     const { submitters = [], ...time } = gradescope.get(delivery.files[0]!) ?? {};

@@ -102,7 +102,7 @@ const belongTogether = (left: Claim, right: Claim): boolean => {
  */
 const winnersOf = (claims: readonly Claim[]): readonly Claim[] => {
   const winners: Claim[] = [];
-  const byRank = grouped(claims, (claim) => [rankOf(claim)]);
+  const byRank = Map.groupBy(claims, (claim) => rankOf(claim));
   const ranks = [...byRank.keys()].sort().reverse();
   for (const claim of ranks.flatMap((rank) => byRank.get(rank)!)) {
     if (winners.every((winner) => belongTogether(winner, claim))) winners.push(claim);
@@ -297,7 +297,7 @@ export const ownersOf = (
   const nameless = anybodys.filter(({ sender, student }) => !sender.platform && !student);
   const owned = grouped(claims, ({ student }) => (student ? [student] : []));
   const suspected = grouped(claims, ({ candidates }) => [...new Set(candidates)]);
-  const teams = grouped(claims, ({ delivery }) => [delivery]);
+  const teams = Map.groupBy(claims, ({ delivery }) => delivery);
   const ownerOf = (student: Listed): Owner => {
     const own = owned.get(student) ?? [];
     const near = suspected.get(student) ?? [];

@@ -19,17 +19,17 @@ const startsOf = ({ platform, label }: Sender): readonly string[] => {
 
 /** The student of each sender. Namesakes get their number, or their account, after the name. */
 export const studentsOf = (senders: readonly Sender[]): ReadonlyMap<Sender, Listed> => {
-  const accounts = grouped(senders, ({ platform, account, label }) => [
+  const accounts = Map.groupBy(senders, ({ platform, account, label }) =>
     // `ben.zip` and `ben.pdf` are from one person, and `ben (1).zip` may be from another.
     platform ? `${platform} ${account}` : `${label} ${/\(\d+\)/.exec(account)?.[0]}`,
-  ]);
+  );
   const sharingMin = Math.max(SHARING_MIN, accounts.size / 2);
   const starts = grouped(senders, startsOf);
   const nameOf = (sender: Sender): string => {
     const start = startsOf(sender).findLast((each) => starts.get(each)!.length >= sharingMin);
     return sender.label.slice(start?.length);
   };
-  const namesakes = grouped([...accounts.values()], ([sender]) => [normalName(nameOf(sender!))]);
+  const namesakes = Map.groupBy(accounts.values(), ([sender]) => normalName(nameOf(sender!)));
   const students = new Map<Sender, Listed>();
   for (const group of namesakes.values()) {
     const marks = group.map(([sender]) => sender!.number ?? sender!.account);

@@ -11,7 +11,6 @@ export const cachedBy = <Arguments extends readonly unknown[], Value>(
   const known = new Map<string, Value>();
   return (...all) => {
     const key = JSON.stringify(keyOf(...all));
-    if (!known.has(key)) known.set(key, compute(...all));
-    return known.get(key)!;
+    return known.getOrInsertComputed(key, () => compute(...all));
   };
 };
