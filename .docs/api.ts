@@ -1,5 +1,5 @@
 /** The pages of the API. Typedoc writes them as Markdown, so that they are pages of the book like all others. */
-import { mkdtemp, readFile, readdir, rm } from 'node:fs/promises';
+import { mkdtempDisposable, readFile, readdir } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
 import {
@@ -105,30 +105,27 @@ export interface Api {
 
 /** @throws Error if typedoc fails. */
 export const readApi = async (book: readonly Page[]): Promise<Api> => {
-  const out = await mkdtemp(join(tmpdir(), 'murmuration-api-'));
-  try {
-    const app = await Application.bootstrapWithPlugins({
-      ...OPTIONS,
-      out,
-      entryPoints: await entryPoints(book),
-    });
-    const project = await app.convert();
-    if (!project?.children) throw new Error('typedoc found nothing to document');
-    const modules = project.children;
-    for (const module of modules) {
-      const text = headerOf(sourceOf(module.name));
-      if (text !== undefined) module.comment = new Comment([{ kind: 'text', text }]);
-    }
-    app.validate(project);
-    await app.generateOutputs(project);
-    if (app.logger.hasErrors()) throw new Error('typedoc has failed; its reasons are above');
-    const pages = modules.map((module) => pageOf(module, readText(out, `${module.name}.md`)));
-    return {
-      pages: withList(pages, readText('.', 'reference/README.md')),
-      undocumented: modules.flatMap(undocumentedIn),
-      brokenCount: app.logger.validationWarningCount,
-    };
-  } finally {
-    await rm(out, { recursive: true, force: true });
+  await using folder = await mkdtempDisposable(join(tmpdir(), 'murmuration-api-'));
+  const out = folder.path;
+  const app = await Application.bootstrapWithPlugins({
+    ...OPTIONS,
+    out,
+    entryPoints: await entryPoints(book),
+  });
+  const project = await app.convert();
+  if (!project?.children) throw new Error('typedoc found nothing to document');
+  const modules = project.children;
+  for (const module of modules) {
+    const text = headerOf(sourceOf(module.name));
+    if (text !== undefined) module.comment = new Comment([{ kind: 'text', text }]);
   }
+  app.validate(project);
+  await app.generateOutputs(project);
+  if (app.logger.hasErrors()) throw new Error('typedoc has failed; its reasons are above');
+  const pages = modules.map((module) => pageOf(module, readText(out, `${module.name}.md`)));
+  return {
+    pages: withList(pages, readText('.', 'reference/README.md')),
+    undocumented: modules.flatMap(undocumentedIn),
+    brokenCount: app.logger.validationWarningCount,
+  };
 };

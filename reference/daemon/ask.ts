@@ -95,9 +95,8 @@ const NEED_ALL_RECORDS: ReadonlySet<MethodName> = new Set([
 ]);
 
 /** A node that can be asked several things. */
-export interface OpenNode {
+export interface OpenNode extends AsyncDisposable {
   readonly ask: Ask;
-  close(): Promise<void>;
 }
 
 /** The node of a data directory. If it does not run, a call opens its store. */
@@ -148,7 +147,7 @@ export const openNode = (home: Home, wait: Wait = (request) => request()): OpenN
       if (answer.ok) home.onLoss?.(answer.loss, method === 'network.status');
       return answer;
     },
-    close: async () => offline?.stop(),
+    [Symbol.asyncDispose]: async () => offline?.stop(),
   };
 };
 
@@ -159,10 +158,6 @@ export const ask = async <Name extends MethodName>(
   params?: ParamsOf<Name>,
   onlyRunning = false,
 ): Promise<MethodAnswer<ResultOf<Name>>> => {
-  const node = openNode(home, despiteInterrupt);
-  try {
-    return await node.ask(method, params, onlyRunning);
-  } finally {
-    await node.close();
-  }
+  await using node = openNode(home, despiteInterrupt);
+  return await node.ask(method, params, onlyRunning);
 };

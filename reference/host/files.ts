@@ -43,14 +43,12 @@ export const systemFiles: Files = {
   remove: unlink,
   async syncFolder(path) {
     if (process.platform === 'win32') return; // Folders cannot be opened there; NTFS logs its names.
-    const folder = await open(path, 'r');
+    await using folder = await open(path, 'r');
     try {
       await folder.sync();
     } catch (error) {
       // Some network drives and FUSE file systems cannot do this for a folder.
       if (!UNSUPPORTED.includes(String((error as NodeJS.ErrnoException).code))) throw error;
-    } finally {
-      await folder.close();
     }
   },
 };

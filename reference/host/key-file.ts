@@ -196,17 +196,13 @@ const readText = async (
 ): Promise<{ readonly text: string; readonly mode: number }> => {
   try {
     // Without O_NONBLOCK a pipe would wait for its writer.
-    const file = await open(path, constants.O_RDONLY | (constants.O_NONBLOCK ?? 0));
-    try {
-      const status = await file.stat();
-      // A device or a pipe has no size and may never end.
-      if (!status.isFile()) throw unreadable(path, 'it is not a file');
-      if (status.size === 0) throw empty(path);
-      if (status.size > KEY_FILE_BYTES_MAX) throw unreadable(path, `it has ${status.size} bytes`);
-      return { text: decodeText(await file.readFile()), mode: status.mode };
-    } finally {
-      await file.close();
-    }
+    await using file = await open(path, constants.O_RDONLY | (constants.O_NONBLOCK ?? 0));
+    const status = await file.stat();
+    // A device or a pipe has no size and may never end.
+    if (!status.isFile()) throw unreadable(path, 'it is not a file');
+    if (status.size === 0) throw empty(path);
+    if (status.size > KEY_FILE_BYTES_MAX) throw unreadable(path, `it has ${status.size} bytes`);
+    return { text: decodeText(await file.readFile()), mode: status.mode };
   } catch (cause) {
     if (cause instanceof Fault) throw cause;
     if ((cause as NodeJS.ErrnoException).code === 'ENOENT') {

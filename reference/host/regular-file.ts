@@ -8,18 +8,14 @@ import { retryWhileBusy } from '#start/busy-files.mjs';
  */
 export const readRegular = async (path: string, bytesMax: number, flags = 0): Promise<Buffer> => {
   // Without O_NONBLOCK a pipe would wait for its writer. Windows has no such flag; undefined counts as 0.
-  const file = await retryWhileBusy(() =>
+  await using file = await retryWhileBusy(() =>
     open(path, constants.O_RDONLY | constants.O_NONBLOCK | flags),
   );
-  try {
-    const status = await file.stat();
-    // A device or a pipe has no size and may never end.
-    if (!status.isFile()) throw new Error('it is not a regular file');
-    if (status.size > bytesMax) {
-      throw new Error(`it has ${status.size} bytes, and the limit is ${bytesMax}`);
-    }
-    return await file.readFile();
-  } finally {
-    await file.close();
+  const status = await file.stat();
+  // A device or a pipe has no size and may never end.
+  if (!status.isFile()) throw new Error('it is not a regular file');
+  if (status.size > bytesMax) {
+    throw new Error(`it has ${status.size} bytes, and the limit is ${bytesMax}`);
   }
+  return await file.readFile();
 };

@@ -100,20 +100,16 @@ export const disputes = subcommand({
   async run(home, args) {
     const { values } = args;
     const currency = values.get('currency');
-    const node = openNode(home);
-    try {
-      const first = await node.ask('ledger.disputes', { currency });
-      if (!first.ok || currency !== undefined) {
-        return show(first, args, (filed) => print(filed, currency));
-      }
-      const all = await node.ask('ledger.disputes', { everywhere: true });
-      if (!all.ok || !values.has('json')) return show(all, args, (filed) => print(filed, currency));
-      // In JSON, the result has only the first currency.
-      const shown = new Set(first.value.map(({ id }) => id));
-      return showJson(first, { others: all.value.filter(({ id }) => !shown.has(id)) });
-    } finally {
-      await node.close();
+    await using node = openNode(home);
+    const first = await node.ask('ledger.disputes', { currency });
+    if (!first.ok || currency !== undefined) {
+      return show(first, args, (filed) => print(filed, currency));
     }
+    const all = await node.ask('ledger.disputes', { everywhere: true });
+    if (!all.ok || !values.has('json')) return show(all, args, (filed) => print(filed, currency));
+    // In JSON, the result has only the first currency.
+    const shown = new Set(first.value.map(({ id }) => id));
+    return showJson(first, { others: all.value.filter(({ id }) => !shown.has(id)) });
   },
 });
 

@@ -102,26 +102,22 @@ const printConflicts = (proofs: readonly Proof[]): readonly string[] => {
 
 /** The forks in the currency that was typed, or in all. JSON has those of the first currency as its result. */
 const showConflicts = async (home: Home, args: ParsedArgs): Promise<number> => {
-  const node = openNode(home);
-  try {
-    const currency = args.values.get('currency');
-    const first = await node.ask('ledger.conflicts', { currency });
-    if (!first.ok || currency !== undefined) return show(first, args, printConflicts);
-    const currencies = await node.ask('currency.list');
-    if (!currencies.ok) return show(currencies, args);
-    const others = [];
-    for (const { name, isFollowed } of currencies.value.slice(1)) {
-      if (!isFollowed) continue;
-      const answer = await node.ask('ledger.conflicts', { currency: name });
-      if (!answer.ok) return show(answer, args);
-      others.push(...answer.value);
-    }
-    return args.values.has('json')
-      ? showJson(first, { others })
-      : show(accepted([...first.value, ...others]), args, printConflicts);
-  } finally {
-    await node.close();
+  await using node = openNode(home);
+  const currency = args.values.get('currency');
+  const first = await node.ask('ledger.conflicts', { currency });
+  if (!first.ok || currency !== undefined) return show(first, args, printConflicts);
+  const currencies = await node.ask('currency.list');
+  if (!currencies.ok) return show(currencies, args);
+  const others = [];
+  for (const { name, isFollowed } of currencies.value.slice(1)) {
+    if (!isFollowed) continue;
+    const answer = await node.ask('ledger.conflicts', { currency: name });
+    if (!answer.ok) return show(answer, args);
+    others.push(...answer.value);
   }
+  return args.values.has('json')
+    ? showJson(first, { others })
+    : show(accepted([...first.value, ...others]), args, printConflicts);
 };
 
 export const ledger = choice({

@@ -64,18 +64,14 @@ const printInvitations = (invited: ResultOf<'gossip.invitations'>): readonly str
 export const topics = subcommand({
   summary: 'lists the topics and counts their records',
   async run(home, args) {
-    const node = openNode(home);
-    try {
-      const held = await node.ask('gossip.topics');
-      const invited = await node.ask('gossip.invitations');
-      const invitations = invited.ok ? invited.value : [];
-      if (held.ok && args.values.has('json')) return showJson(held, { invitations });
-      const code = show(held, args, printTopics);
-      if (held.ok && invitations.length > 0) show(invited, args, printInvitations);
-      return code;
-    } finally {
-      await node.close();
-    }
+    await using node = openNode(home);
+    const held = await node.ask('gossip.topics');
+    const invited = await node.ask('gossip.invitations');
+    const invitations = invited.ok ? invited.value : [];
+    if (held.ok && args.values.has('json')) return showJson(held, { invitations });
+    const code = show(held, args, printTopics);
+    if (held.ok && invitations.length > 0) show(invited, args, printInvitations);
+    return code;
   },
 });
 

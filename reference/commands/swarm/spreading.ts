@@ -55,12 +55,7 @@ export const runPlan = async (
   const observation = await startObservation(args);
   const telemetry = observation?.telemetry ?? noSwarmTelemetry;
   const watching = createWatching();
-  let played: SwarmPlayed;
-  try {
-    played = await play(plan, { ...watching, telemetry });
-  } finally {
-    watching.end();
-  }
+  const played = await play(plan, { ...watching, telemetry }).finally(watching.end);
   const verdict = verdictOf(plan, played);
   const code = exitOfVerdict(verdict);
   const reason = explain(plan, played, verdict).join('; ');

@@ -90,7 +90,7 @@ const targetOf = async (file: string): Promise<Target> => {
  * asked: it would need the passphrase. `lossBy` compares the two files in any case.
  */
 const doubtAbout = async (home: Home, isSealed: boolean): Promise<string | undefined> => {
-  const node = openNode(home);
+  await using node = openNode(home);
   try {
     const status = await node.ask('network.status', {}, isSealed);
     if (!status.ok) return undefined;
@@ -102,8 +102,6 @@ const doubtAbout = async (home: Home, isSealed: boolean): Promise<string | undef
     );
   } catch {
     return undefined;
-  } finally {
-    await node.close();
   }
 };
 

@@ -87,11 +87,7 @@ export const addressesOf = async (host: string): Promise<readonly string[]> => {
 
 /** The IP address at which to listen for a host. The process stays alive for the answer. */
 export const addressToBind = async (host: string): Promise<string> => {
-  const waiting = setInterval(() => undefined, KEPT_MS);
-  try {
-    const [ip = host] = await addressesOf(host);
-    return ip;
-  } finally {
-    clearInterval(waiting);
-  }
+  using _waiting = setInterval(() => undefined, KEPT_MS);
+  const [ip = host] = await addressesOf(host);
+  return ip;
 };

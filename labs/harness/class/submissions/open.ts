@@ -29,10 +29,9 @@ export interface Upload {
   readonly entries?: readonly Entry[];
 }
 
-export interface Contents {
+export interface Contents extends Disposable {
   /** The files, sorted by path. Two may have the same path. */
   readonly files: readonly File[];
-  close(): void;
 }
 
 /** A kit has 1 500 files, and the packages of a project 30 000. */
@@ -183,6 +182,6 @@ export const openAll = async (uploads: readonly Upload[]): Promise<Contents> => 
   const entries = await expand(uploads.flatMap(entriesOf), 0);
   return {
     files: entries.map(fileOf).sort(byPath),
-    close: () => zips.forEach((zip) => zip.close()),
+    [Symbol.dispose]: () => zips.forEach((zip) => zip.close()),
   };
 };

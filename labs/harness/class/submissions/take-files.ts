@@ -96,57 +96,52 @@ export const takeFiles = async (
   into: string,
   labs: readonly Lab[],
 ): Promise<TakenFiles> => {
-  const contents = await openAll(uploads);
-  try {
-    const all = contents.files;
-    const isOfKit = kitFilter(all.map((file) => file.path));
-    const own = all.filter((file) => !isOfKit(file.path));
-    const ofKit = all.filter((file) => isOfKit(file.path));
-    const versions = await versionsIn(own, all, labs);
-    const unplaced = await unplacedIn(own, versions, labs);
-    const refusals = own.flatMap((file) => (file.refusal ? unreadable(file, file.refusal) : []));
-    const isFound = versions.some(({ lab }) => labs.some(({ name }) => name === lab.name));
-    const whyNothing = refusals.length > 0 ? refusals : [nothingIn(own, labs, uploads[0]!)];
+  using contents = await openAll(uploads);
+  const all = contents.files;
+  const isOfKit = kitFilter(all.map((file) => file.path));
+  const own = all.filter((file) => !isOfKit(file.path));
+  const ofKit = all.filter((file) => isOfKit(file.path));
+  const versions = await versionsIn(own, all, labs);
+  const unplaced = await unplacedIn(own, versions, labs);
+  const refusals = own.flatMap((file) => (file.refusal ? unreadable(file, file.refusal) : []));
+  const isFound = versions.some(({ lab }) => labs.some(({ name }) => name === lab.name));
+  const whyNothing = refusals.length > 0 ? refusals : [nothingIn(own, labs, uploads[0]!)];
 
-    const folders = new Map<Lab, string>();
-    const written = new Map<Lab, readonly File[]>();
-    const doubts = new Map<Lab, readonly string[]>();
-    const labNotes = new Map<Lab, readonly string[]>();
-    const files: { [name: string]: string } = {};
-    const notes = [...few(refusals)];
-    for (const lab of labs) {
-      const folder = path.join(into, lab.name);
-      const chosen = choose(
-        versions.filter((version) => version.lab.name === lab.name),
-        all,
-      );
-      const graded = chosen && (await copy(chosen, all, folder));
-      if (graded) folders.set(lab, folder);
-      written.set(lab, graded?.writtenFiles ?? []);
-      for (const [name, text] of graded?.handedIn ?? [])
-        files[`${lab.name}/${name}`] = hashOf(text);
-      const reasons = few([
-        ...(isFound ? (graded?.doubts ?? []) : whyNothing),
-        ...doubtsAbout(lab, graded, unplaced),
-        ...(graded?.written.length ? [] : await doubtsInKit(lab, ofKit)),
-      ]);
-      doubts.set(lab, reasons);
-      labNotes.set(lab, few(graded?.notes ?? []));
-      notes.push(...reasons, ...labNotes.get(lab)!);
-    }
-
-    const reported = await reportedIn(own);
-    return {
-      files,
-      notes: [...new Set(notes)],
-      folderOf: (lab) => folders.get(lab),
-      seedOf: (lab) => (folders.has(lab) ? seedIn(folders.get(lab)!) : undefined),
-      doubtsOf: (lab) => doubts.get(lab) ?? [],
-      labNotes,
-      written,
-      ...(reported && { reported }),
-    };
-  } finally {
-    contents.close();
+  const folders = new Map<Lab, string>();
+  const written = new Map<Lab, readonly File[]>();
+  const doubts = new Map<Lab, readonly string[]>();
+  const labNotes = new Map<Lab, readonly string[]>();
+  const files: { [name: string]: string } = {};
+  const notes = [...few(refusals)];
+  for (const lab of labs) {
+    const folder = path.join(into, lab.name);
+    const chosen = choose(
+      versions.filter((version) => version.lab.name === lab.name),
+      all,
+    );
+    const graded = chosen && (await copy(chosen, all, folder));
+    if (graded) folders.set(lab, folder);
+    written.set(lab, graded?.writtenFiles ?? []);
+    for (const [name, text] of graded?.handedIn ?? []) files[`${lab.name}/${name}`] = hashOf(text);
+    const reasons = few([
+      ...(isFound ? (graded?.doubts ?? []) : whyNothing),
+      ...doubtsAbout(lab, graded, unplaced),
+      ...(graded?.written.length ? [] : await doubtsInKit(lab, ofKit)),
+    ]);
+    doubts.set(lab, reasons);
+    labNotes.set(lab, few(graded?.notes ?? []));
+    notes.push(...reasons, ...labNotes.get(lab)!);
   }
+
+  const reported = await reportedIn(own);
+  return {
+    files,
+    notes: [...new Set(notes)],
+    folderOf: (lab) => folders.get(lab),
+    seedOf: (lab) => (folders.has(lab) ? seedIn(folders.get(lab)!) : undefined),
+    doubtsOf: (lab) => doubts.get(lab) ?? [],
+    labNotes,
+    written,
+    ...(reported && { reported }),
+  };
 };

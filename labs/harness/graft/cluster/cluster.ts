@@ -180,23 +180,19 @@ export const createCluster = ({ words, setup, interruption, say }: ClusterOption
   const until: Cluster['until'] = async (goal, find) => {
     slowestMs = 0;
     let seconds = 0;
-    const clock = setInterval(() => {
+    using _clock = setInterval(() => {
       seconds += SLOWDOWN.periodSeconds;
       if (goal.symbol) slowDown();
       const secondsMax = goal.symbol ? DEADLINE_SECONDS.code * factor : DEADLINE_SECONDS.computer;
       if (seconds >= secondsMax) end(overdue(goal, seconds));
       slowestMs = 0;
     }, SLOWDOWN.periodSeconds * 1_000);
-    try {
-      for (;;) {
-        if (interruption.aborted) throw new Ended({ how: 'interrupted' });
-        if (error) throw error;
-        const found = find();
-        if (found) return found;
-        await once(events, 'change');
-      }
-    } finally {
-      clearInterval(clock);
+    for (;;) {
+      if (interruption.aborted) throw new Ended({ how: 'interrupted' });
+      if (error) throw error;
+      const found = find();
+      if (found) return found;
+      await once(events, 'change');
     }
   };
 

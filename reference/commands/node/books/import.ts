@@ -179,7 +179,7 @@ const printImported = (value: ReturnType<typeof summarise>): readonly string[] =
 
 export const runImport = async (home: Home, args: ParsedArgs): Promise<number> => {
   const source = readRecords(args.rest[0]!);
-  const node = openNode(home);
+  await using node = openNode(home);
   /** The lines that are not stored, by line number. */
   const outside = new Map<number, Outsider>();
   let taken = 0;
@@ -198,25 +198,21 @@ export const runImport = async (home: Home, args: ParsedArgs): Promise<number> =
     }
   }
 
-  try {
-    for await (const lot of lots()) {
-      if (source.fault && source.count === 0) break;
-      const answer = await node.ask('ledger.import', {
-        currency: args.values.get('currency'),
-        lines: lot.map(({ text }) => text),
-      });
-      if (!answer.ok) return show(answer, args);
-      last = answer.value;
-      if (!('outside' in last)) throw new Fault('node_unreachable', OLDER_NODE);
-      taken += last.taken;
-      for (const { number } of lot) outside.delete(number);
-      for (const { line: index, ...why } of last.outside) {
-        const line = lot[index]!;
-        outside.set(line.number, { line, ...why });
-      }
+  for await (const lot of lots()) {
+    if (source.fault && source.count === 0) break;
+    const answer = await node.ask('ledger.import', {
+      currency: args.values.get('currency'),
+      lines: lot.map(({ text }) => text),
+    });
+    if (!answer.ok) return show(answer, args);
+    last = answer.value;
+    if (!('outside' in last)) throw new Fault('node_unreachable', OLDER_NODE);
+    taken += last.taken;
+    for (const { number } of lot) outside.delete(number);
+    for (const { line: index, ...why } of last.outside) {
+      const line = lot[index]!;
+      outside.set(line.number, { line, ...why });
     }
-  } finally {
-    await node.close();
   }
   if (source.fault || !last) {
     const { status, reason } = source.fault!;

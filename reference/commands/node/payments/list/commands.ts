@@ -214,7 +214,7 @@ export const payList = async (home: Home, args: ParsedArgs): Promise<number> => 
   const list = read.value;
   const listed = list.payments;
   const answers = readAnswers(args, list);
-  const node = openNode(home);
+  await using node = openNode(home);
   const check = createCheck(node, list, answers, values.has('anyway') ? undefined : DAYS);
   const interrupt = new AbortController();
   const stop = (): void => interrupt.abort();
@@ -275,6 +275,5 @@ export const payList = async (home: Home, args: ParsedArgs): Promise<number> => 
     return code;
   } finally {
     process.off('SIGINT', stop);
-    await node.close();
   }
 };
