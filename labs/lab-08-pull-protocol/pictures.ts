@@ -54,7 +54,7 @@ const drawLog: Picture<Request, Seen>['draw'] = (request, seen, finding) => {
     typeof seen === 'string'
       ? 'unseen() was stopped before it returned.'
       : `unseen() returned ${counted(seen.result.length, 'entry', 'entries')}.`;
-  const undetected = [...hidden].some((id) => !missing.has(id))
+  const undetected = !hidden.isSubsetOf(missing)
     ? ' A false positive whose ancestors are all in the filter cannot be found in this round.'
     : '';
   return [

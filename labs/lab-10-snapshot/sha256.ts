@@ -1,7 +1,7 @@
 /**
  * Implements SHA-256 (FIPS 180-4) for `hash` in `given.ts` of lab 10 (snapshot). The checks start your program hundreds
- * of times, and each start loads all that it imports: a hash library would take a third of their time. In your own
- * programs, use `node:crypto`.
+ * of times, and each start loads all that it imports: a hash library would double their time. In your own programs, use
+ * `node:crypto`.
  */
 
 const BLOCK_BYTES = 64;

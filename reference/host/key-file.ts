@@ -90,7 +90,7 @@ export const keyFileText = async (
 ): Promise<string> => {
   const fields =
     passphrase === undefined
-      ? { kind: KIND, seed: Buffer.from(seed).toString('hex') }
+      ? { kind: KIND, seed: seed.toHex() }
       : await seal(seed, passphrase, cost);
   return `${JSON.stringify({ ...fields, checksum: checksumOf(fields) })}\n`;
 };

@@ -12,9 +12,7 @@
  * The Faults are `store_locked`, and `store_failed` for a failure of the disk, a folder, a file or the binary. Each has
  * a sentence for a person. After a failed write, nothing more is written (group-commit.ts).
  */
-import { existsSync } from 'node:fs';
-import { mkdir, stat } from 'node:fs/promises';
-import { dirname, resolve } from 'node:path';
+import { mkdir } from 'node:fs/promises';
 import type { ClassicLevel } from 'classic-level';
 import { Fault } from '#contracts/faults.ts';
 import type { DurableStore, Write } from '#contracts/host.ts';
@@ -47,7 +45,7 @@ export const loadLevel = async (): Promise<typeof ClassicLevel> => {
 export const openStore = async (directory: string): Promise<DurableStore> => {
   const Level = await loadLevel();
   try {
-    await makeFolder(resolve(directory));
+    await mkdir(directory, { recursive: true, mode: 0o700 });
     const damage = await repairFolder(directory);
     if (damage) throw Object.assign(new Error(damage), { code: 'LEVEL_CORRUPTION' });
     const level = new Level(directory);
@@ -65,23 +63,6 @@ export const noStore: DurableStore = {
   commit: (_writes, done) =>
     queueMicrotask(() => done(new Fault('store_failed', 'the store was opened only for reading'))),
   close: () => Promise.resolve(),
-};
-
-/**
- * Makes a folder and its parents. It avoids `recursive`, with which Node 26.0 hangs if a folder exists but accepts no
- * children (/proc/x).
- */
-const makeFolder = async (directory: string): Promise<void> => {
-  if (existsSync(directory)) {
-    if ((await stat(directory)).isDirectory()) return;
-    // Below a file, Windows would report only that a path was not found.
-    throw Object.assign(new Error(`${directory} is not a directory`), { code: 'ENOTDIR' });
-  }
-  await makeFolder(dirname(directory));
-  // Somebody else may have made it since.
-  await mkdir(directory, { mode: 0o700 }).catch((error: NodeJS.ErrnoException) => {
-    if (error.code !== 'EEXIST') throw error;
-  });
 };
 
 /**

@@ -132,7 +132,7 @@ const genesisOf = (
 const rememberedVerify = (verify: Records['verify']): Records['verify'] => {
   const answers = new Map<string, boolean>();
   return (did, message, signature) => {
-    const key = `${did} ${Buffer.from(message).toString('base64')} ${Buffer.from(signature).toString('base64')}`;
+    const key = `${did} ${message.toBase64()} ${signature.toBase64()}`;
     return answers.getOrInsertComputed(key, () => verify(did, message, signature));
   };
 };

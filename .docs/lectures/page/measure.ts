@@ -8,9 +8,7 @@ const FONT_SIZE_MIN_PX = 20;
 const textsInPicture = (picture: HTMLImageElement): ShownText[] => {
   const [, base64] = /^data:image\/svg\+xml;base64,(.*)/.exec(picture.src) ?? [];
   if (base64 === undefined) return [];
-  const source = new TextDecoder().decode(
-    Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0)),
-  );
+  const source = new TextDecoder().decode(Uint8Array.fromBase64(base64));
   const copy = new DOMParser().parseFromString(source, 'image/svg+xml').documentElement;
   if (!copy.hasAttribute('viewBox')) {
     copy.setAttribute('viewBox', `0 0 ${picture.naturalWidth} ${picture.naturalHeight}`);

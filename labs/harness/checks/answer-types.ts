@@ -3,6 +3,7 @@
  * explains the error.
  */
 import type { Finding } from '#checkpoint';
+import { isObject } from '../world/value-text.ts';
 import { hasObjectAsBody, PARENTHESES } from './parentheses.ts';
 
 /** The type of an answer: `['number']` is a list of numbers, and the key `*` stands for every key of an object. */
@@ -18,8 +19,6 @@ export interface Mismatch {
 }
 
 const DEPTH_MAX = 100;
-
-const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
 const tagOf = (value: object): string => Object.prototype.toString.call(value).slice(8, -1);
 

@@ -2,10 +2,9 @@
  * Writes the report files of `npm run grade`, during and after the grading. No file is ever half written, even if the
  * grader is killed.
  */
-import { existsSync } from 'node:fs';
+import { existsSync, mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { checkOutput, writeOutput, type OutputKind } from '#reference/host/output-file.ts';
-import { makeFolder } from '../context/make-folder.ts';
 import type { Grade } from './document.ts';
 import type { Format } from './formats/formats.ts';
 
@@ -19,7 +18,7 @@ export const writeReportFile = (
   kind: OutputKind,
   content: string | Uint8Array,
 ): boolean => {
-  makeFolder(path.dirname(file));
+  mkdirSync(path.dirname(file), { recursive: true });
   return writeOutput(file, { ...kind, failure: 'environment' }, content);
 };
 

@@ -6,9 +6,8 @@ import type { Effect } from '#reference/sim/protocol/events.ts';
 import { isRecord, tagOf, valueText } from '#reference/sim/protocol/json.ts';
 import { effectText } from '#reference/sim/protocol/show/story.ts';
 import type { World } from '#reference/sim/protocol/world.ts';
+import { isObject } from '../world/value-text.ts';
 import { messageIn, type Line } from './lines.ts';
-
-const isObject = (value: unknown): boolean => typeof value === 'object' && value !== null;
 
 /** Whether this is the store of an object that holds further objects or lists. */
 export const hasParts = (effect: Effect | undefined): effect is Effect & { value: object } =>

@@ -3,6 +3,10 @@
  * they are.
  */
 
+/** Whether a value is an object or a list. Unlike `typeof`, it excludes `null`. */
+export const isObject = (value: unknown): value is object =>
+  typeof value === 'object' && value !== null;
+
 /** Returns the name of an object's kind, with its article: `a Set`. */
 const kindText = (value: object): string => {
   const name = Object.prototype.toString.call(value).slice('[object '.length, -1);
@@ -20,7 +24,7 @@ const primitiveText = (value: unknown): string => {
 export const valueText = (value: unknown): string => {
   if (Array.isArray(value)) return `a list of ${value.length}`;
   if (typeof value === 'function') return 'a function';
-  if (typeof value === 'object' && value !== null) return kindText(value);
+  if (isObject(value)) return kindText(value);
   const text = primitiveText(value);
   return typeof value !== 'string' || text.length <= 24 ? text : `${text.slice(0, 20)}..."`;
 };

@@ -4,6 +4,7 @@
  */
 import type { Finding, TraceLine } from '#checkpoint';
 import type { CreateQueue } from '#given/lab-03-mailbox';
+import { sum } from '#reference/layers/shared/sum.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import { play, type Event, type Story } from './play.ts';
 import { timeLine } from './feedback.ts';
@@ -60,9 +61,6 @@ export const storyOf = (load: Load): Story => {
   });
   return { placesMax, patienceMs, calls, startMs };
 };
-
-const sum = (numbers: readonly number[]): number =>
-  numbers.reduce((total, each) => total + each, 0);
 
 /**
  * Returns how many messages the handler can process during the story, without those that take longer than the timeout.

@@ -5,7 +5,7 @@
 import type { Finding, Parts } from '#checkpoint';
 import type { CreateLedger, Decision, Entry, Past } from '#given/lab-05-mini-ledger';
 import { named } from '#labs/harness/checks/calling.ts';
-import { literalOf } from '#labs/harness/world/value-text.ts';
+import { isObject, literalOf } from '#labs/harness/world/value-text.ts';
 import { balanceRows, copyOf, wordOf, type Rows } from './arguments.ts';
 import {
   arrivalsOf,
@@ -70,8 +70,6 @@ interface Asking {
   /** With `true`, `balances` is called after each `add`. With `'ends'`, only before the first and after the last. */
   readonly balances?: true | 'ends';
 }
-
-const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
 /** Returns the result of `add` as a list of decisions, or as text if it is not such a list. */
 const decisionsOf = (returned: unknown): readonly Decision[] | string => {

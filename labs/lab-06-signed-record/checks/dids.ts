@@ -21,7 +21,6 @@ import { quoted } from './watched.ts';
 const START = 'did:key:z';
 
 const hexOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
-const fromHex = (hex: string): Uint8Array => new Uint8Array(Buffer.from(hex, 'hex'));
 
 /** Keys at the ends of the range, with zeros at either end, and with the bytes ed 01 inside. */
 const AWKWARD_KEYS = [
@@ -92,7 +91,7 @@ const keyText = ({ hex, form }: Key): string =>
   `the key ${hex}${form === 'plain' ? '' : `, in ${BYTE_FORMS[form]}`}`;
 
 const judgeDid = (key: Key, { did }: Encoded): Finding | undefined => {
-  const expected = reference.didOf(fromHex(key.hex));
+  const expected = reference.didOf(Uint8Array.fromHex(key.hex));
   if (did === expected) return undefined;
   const found = { ...wordsFor(did), input: keyText(key), saw: did, expected };
   return key.form === 'plain'
@@ -114,7 +113,7 @@ const didCheck: Check = check({
       ...['00', 'ff'].map((byte) => byte.repeat(32)),
     ].map((hex) => ({ hex, form: 'plain' })),
   observe: (parts, { hex, form }: Key) =>
-    handOver(fromHex(hex), form, (key): Encoded => {
+    handOver(Uint8Array.fromHex(hex), form, (key): Encoded => {
       const did = functionsOf(parts).didOf(key);
       return { did: typeof did === 'string' ? did : wordsOf(did), after: hexOf(key) };
     }),
@@ -265,7 +264,7 @@ const awkwardOf = (did: string): readonly Text[] => [
     }),
   ),
   ...['01ed', 'ee00', 'ed81', 'ed11', '6d01', '00ed01', 'ed01ed01'].map((start) => ({
-    text: START + encodeBase58([...fromHex(start), ...reference.keyOf(did)!]),
+    text: START + encodeBase58([...Uint8Array.fromHex(start), ...reference.keyOf(did)!]),
     fault: `the bytes in front of the key are ${start.replaceAll(/..(?=.)/g, '$& ')}, and not ed 01`,
   })),
 ];
@@ -278,7 +277,7 @@ const neighboursOf = (did: string): readonly Text[] =>
 
 /** Returns the DID of a different key for each number. */
 const laterDid = (number: number): string =>
-  reference.didOf(fromHex(number.toString(16).padStart(64, '7')));
+  reference.didOf(Uint8Array.fromHex(number.toString(16).padStart(64, '7')));
 
 const keyCheck: Check = check({
   id: '06.2',
@@ -295,9 +294,11 @@ const keyCheck: Check = check({
       { text: '', fault: 'there is nothing in it' },
       { text: 'ann', fault: 'a name is not a DID' },
       { text: START, fault: 'there is no key in it' },
-      ...[...AWKWARD_KEYS, ...VECTORS].map((hex) => ({ text: reference.didOf(fromHex(hex)) })),
+      ...[...AWKWARD_KEYS, ...VECTORS].map((hex) => ({
+        text: reference.didOf(Uint8Array.fromHex(hex)),
+      })),
       ...awkwardOf(reference.didOf(keys[0]!)),
-      ...neighboursOf(reference.didOf(fromHex(VECTORS[0]!))),
+      ...neighboursOf(reference.didOf(Uint8Array.fromHex(VECTORS[0]!))),
     ];
   },
   observe(parts, { text, laterCalls = 0 }) {

@@ -32,14 +32,14 @@ interface Observed extends Repeated {
   readonly calls: readonly Call[];
 }
 
-const fromHex = (hex: string): Uint8Array => new Uint8Array(Buffer.from(hex, 'hex'));
-
 /** Test vector 3 from section 7.1 of RFC 8032. */
 const RFC_8032: Case = {
-  author: didOf(fromHex('fc51cd8e6218a1a38da47ed00230f0580816ed13ba3303ac5deb911548908025')),
+  author: didOf(
+    Uint8Array.fromHex('fc51cd8e6218a1a38da47ed00230f0580816ed13ba3303ac5deb911548908025'),
+  ),
   text: '\u00AF\u0082',
   signature: encodeSignature(
-    fromHex(
+    Uint8Array.fromHex(
       '6291d657deec24024827e69c3abe01a30ce548a284743a445e3680d7db5ac3ac18ff9b538d16f290ae67f760984dc6594a7c15e9716ed28dc027beceea1ec40a',
     ),
   ),

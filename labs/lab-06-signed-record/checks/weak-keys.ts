@@ -14,8 +14,6 @@ import { drawHex, recordText, signed } from '../people.ts';
 import { DID_OF, KEY_OF } from './earlier.ts';
 import { cut, headlineFor, linesOf, quoted, refusal, watch, type Call } from './watched.ts';
 
-const fromHex = (hex: string): Uint8Array => new Uint8Array(Buffer.from(hex, 'hex'));
-
 /** One signature, and the messages that it is valid for: one if the author is honest, and else several. */
 interface Trial {
   readonly author: string;
@@ -69,7 +67,7 @@ const observe = (
   if (earlier) ask(texts[0]!, earlier.signature, earlier.author);
   const answers = texts.map((text) => ask(text, signature));
   if (seed === undefined && !isProbed) return answers;
-  const signer = seed !== undefined && createSigner(fromHex(seed));
+  const signer = seed !== undefined && createSigner(Uint8Array.fromHex(seed));
   const tried = new Set(
     answers[0]!.calls.flatMap((call) =>
       call.tool === 'fits' && call.text !== texts[0] ? [call.text] : [],
@@ -121,7 +119,7 @@ const smallKeyText = (key: Uint8Array): string =>
 const FIRST = '01'.padEnd(64, '0');
 
 const honestOf = (seed: string, text = 'ann owes ben 5 hours'): Trial => {
-  const ann = createSigner(fromHex(seed));
+  const ann = createSigner(Uint8Array.fromHex(seed));
   return { author: ann.did, signature: signed(ann, text), texts: [text], seed };
 };
 
@@ -129,8 +127,8 @@ const honestOf = (seed: string, text = 'ann owes ben 5 hours'): Trial => {
 const chosenMessages = (): readonly Trial[] => {
   const seed = '07'.repeat(32);
   const dora = {
-    author: didOf(fromHex(FIRST)),
-    signature: encodeSignature(fromHex(FIRST.padEnd(128, '0'))),
+    author: didOf(Uint8Array.fromHex(FIRST)),
+    signature: encodeSignature(Uint8Array.fromHex(FIRST.padEnd(128, '0'))),
   };
   return [
     honestOf(seed),
@@ -154,8 +152,10 @@ export const weakKeyCheck: Check = check({
       const forged = Point.BASE.multiply(number).toHex() + factor;
       const hours = 2 + random.integer(8);
       return {
-        author: didOf(fromHex(key)),
-        signature: encodeSignature(fromHex(key === FIRST ? FIRST.padEnd(128, '0') : forged)),
+        author: didOf(Uint8Array.fromHex(key)),
+        signature: encodeSignature(
+          Uint8Array.fromHex(key === FIRST ? FIRST.padEnd(128, '0') : forged),
+        ),
         texts: [`dora owes ben ${hours} hours`, `dora owes ben ${hours}000 hours`],
       };
     });

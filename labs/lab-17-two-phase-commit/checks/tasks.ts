@@ -5,6 +5,7 @@
 import type { Figure, Goal } from '#checkpoint';
 import type { Task } from '#labs/harness/protocol-world/checks.ts';
 import type { Costs } from '#labs/harness/protocol-world/run.ts';
+import { sum } from '#reference/layers/shared/sum.ts';
 import { shardOf } from '../given.ts';
 import { MEMBERS } from './clusters.ts';
 import { answeredUnlessLocked } from './laws.ts';
@@ -25,8 +26,6 @@ const CONTESTS = ['ann eli', 'ben dora', 'ann dora', 'dora ann'].flatMap((accoun
 
 /** The reference's results in `CONTESTS`. A test compares these numbers with a run of the reference. */
 const REFERENCE = { commits: 17, lockMs: 28, stores: 128 };
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
 const commitsIn = ({ answered }: Costs): number =>
   answered.filter(({ response }) => response!.output === 'commit').length;

@@ -20,11 +20,9 @@ const loadPart = (src: string): Promise<Uint8Array<ArrayBuffer>> =>
     const script = Object.assign(document.createElement('script'), { src });
     const finish = (): void => {
       script.remove();
-      const text = atob(script.dataset['part'] ?? '');
+      const text = script.dataset['part'] ?? '';
       if (text === '') return reject(new Error(NOT_LOADED));
-      const bytes = new Uint8Array(text.length);
-      for (let index = 0; index < text.length; index++) bytes[index] = text.charCodeAt(index);
-      resolve(bytes);
+      resolve(Uint8Array.fromBase64(text));
     };
     script.addEventListener('load', finish);
     script.addEventListener('error', finish);

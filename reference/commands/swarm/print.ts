@@ -1,5 +1,6 @@
 /** Formats the result of a gossip run of `npm run swarm`, as text and as JSON. */
 import chalk from 'chalk';
+import { sum } from '#reference/layers/shared/sum.ts';
 import { COMMITTEE_CHANCE_MAX } from '#reference/swarm/sizing/committee.ts';
 import { closedFormRounds } from '#reference/swarm/sizing/oracle.ts';
 import { quorumOf } from '#reference/layers/swarm/quorum.ts';
@@ -15,9 +16,6 @@ const duration = (milliseconds: number): string =>
   milliseconds >= 1_000
     ? `${(milliseconds / 1_000).toFixed(2)} s`
     : `${milliseconds.toFixed(milliseconds < 10 ? 2 : 0)} ms`;
-
-const sum = (numbers: readonly number[]): number =>
-  numbers.reduce((total, each) => total + each, 0);
 
 const totalsOf = ({
   rounds,

@@ -73,7 +73,7 @@ export const packBackup = (
   async function* lines(): AsyncGenerator<Uint8Array> {
     yield lineOf({ kind: `${KIND}${VERSION}`, ...header });
     for (const [file, bytes] of files) {
-      yield lineOf({ file, base64: Buffer.from(bytes).toString('base64') });
+      yield lineOf({ file, base64: bytes.toBase64() });
     }
     yield* store;
     // `start.json` is written as a key of the store, because earlier versions refuse an unknown file, but ignore an

@@ -14,8 +14,8 @@
  *   control.token  while the node runs: the token alone, for Prometheus, mode 0600
  */
 import { existsSync } from 'node:fs';
-import { mkdir, stat } from 'node:fs/promises';
-import { dirname, join, resolve } from 'node:path';
+import { mkdir } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
 import { diskAdvice } from '#reference/host/disk-advice.ts';
 import { writeFileDurably } from '#reference/host/durable-file.ts';
@@ -80,24 +80,9 @@ export const notRunning = ({ directory }: Home): Fault =>
     `no node runs in ${directory}: start it with "npm run node start data ${quoted(directory)}"`,
   );
 
-const isFolder = async (path: string): Promise<boolean> =>
-  (await stat(path).catch(() => undefined))?.isDirectory() ?? false;
-
-/**
- * Makes a folder and its parents. It avoids `recursive`, with which Node 26.0 hangs if a folder exists but accepts no
- * children (/proc/1).
- */
-const makeFolder = async (path: string): Promise<void> => {
-  if (await isFolder(path)) return;
-  await makeFolder(dirname(path));
-  await mkdir(path, { mode: 0o700 }).catch(async (error: unknown) => {
-    if (!(await isFolder(path))) throw error; // Another process may have made it meanwhile.
-  });
-};
-
 /** Makes the home's directory. Throws `store_failed` if that is impossible. */
 export const makeDirectory = async ({ directory }: Home): Promise<void> => {
-  await makeFolder(directory).catch((error: unknown) => {
+  await mkdir(directory, { recursive: true, mode: 0o700 }).catch((error: unknown) => {
     throw new Fault(
       'store_failed',
       `${directory} cannot be a data directory (${whyUnwritable(error)}): ${diskAdvice(error, { otherwise: 'choose another' })}`,

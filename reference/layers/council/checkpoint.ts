@@ -13,7 +13,6 @@ import type { Cut, Ledger } from '#contracts/ledger.ts';
 import type { Merkle } from '#contracts/swarm.ts';
 
 const bytesOf = (text: string): Uint8Array => new TextEncoder().encode(text);
-const hexOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 
 /** Makes the checkpoint with these heads. The caller must pass the `Cut` that the ledger returns for the same heads. */
 export const checkpointOf = (
@@ -24,12 +23,10 @@ export const checkpointOf = (
   kind: 'checkpoint',
   heads: [...heads].sort(),
   count: ids.length,
-  entriesRoot: hexOf(merkle.root(ids.map((id) => Uint8Array.from(Buffer.from(id, 'hex'))))),
-  balancesRoot: hexOf(
-    merkle.root(
-      balances.map(({ topic, account, balance }) => bytesOf(`${topic} ${account} ${balance}`)),
-    ),
-  ),
+  entriesRoot: merkle.root(ids.map((id) => Uint8Array.fromHex(id))).toHex(),
+  balancesRoot: merkle
+    .root(balances.map(({ topic, account, balance }) => bytesOf(`${topic} ${account} ${balance}`)))
+    .toHex(),
 });
 
 /** Recomputes a checkpoint from its heads, and compares the result with it. */

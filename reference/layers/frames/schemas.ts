@@ -19,6 +19,7 @@ import {
   type Message,
   type RangeClaims,
 } from '#contracts/messages.ts';
+import { listOf, matching } from '#reference/layers/shared/schemas.ts';
 
 /** Only the pattern is checked here. Whether the DID encodes a key is checked where it is used. */
 const DID_PATTERN = /^did:key:z6Mk[1-9A-HJ-NP-Za-km-z]{40,48}$/;
@@ -36,22 +37,11 @@ const SIGNATURE_PATTERN = /^[A-Za-z0-9_-]{85}[AQgw]$/;
 const CURSOR_CHARACTERS_MAX = 128;
 
 /** Makes the schema of a string that matches a pattern. `what` describes the pattern in the error message. */
-const spelled = <Text extends string = string>(pattern: RegExp, what: string): z.ZodType<Text> =>
-  z.custom<Text>((value) => typeof value === 'string' && pattern.test(value), `expected ${what}`);
-
-const listOf = <Item>(item: z.ZodType<Item>, itemsMax: number): z.ZodType<Item[]> =>
-  z
-    .custom<unknown[]>(
-      (value) => Array.isArray(value) && value.length <= itemsMax,
-      `expected a list of at most ${itemsMax}`,
-    )
-    .pipe(z.array(item));
-
-const did = spelled<Did>(DID_PATTERN, 'an Ed25519 did:key');
-const hash = spelled(HASH_PATTERN, '64 lower-case hex digits');
-const id = spelled<RecordId>(HASH_PATTERN, 'a record id of 64 lower-case hex digits');
-const topic = spelled(TOPIC_PATTERN, 'a topic like ledger:hours, at most 64 characters');
-const nonce = spelled(NONCE_PATTERN, '16 bytes in base64url');
+const did = matching<Did>(DID_PATTERN, 'an Ed25519 did:key');
+const hash = matching(HASH_PATTERN, '64 lower-case hex digits');
+const id = matching<RecordId>(HASH_PATTERN, 'a record id of 64 lower-case hex digits');
+const topic = matching(TOPIC_PATTERN, 'a topic like ledger:hours, at most 64 characters');
+const nonce = matching(NONCE_PATTERN, '16 bytes in base64url');
 const cursor = z.exactOptional(z.string().max(CURSOR_CHARACTERS_MAX));
 const ids = listOf(id, BATCH_MAX);
 /** Unverified records may be any JSON here, because each is validated on its own. */
@@ -83,14 +73,14 @@ const byPrefix = z.custom<RangeClaims['branches']>((value) => {
   );
 }, `expected at most ${PREFIXES_MAX} base64url texts, by hex digits`);
 
-const salt = spelled(SALT_PATTERN, '8 bytes in base64url');
+const salt = matching(SALT_PATTERN, '8 bytes in base64url');
 const filter = z.exactOptional(
   z.strictObject({
     salt,
     bits: z.int().min(64).max(FILTER_BITS_MAX),
     hashes: z.int().min(1).max(FILTER_HASHES_MAX),
     count: z.int().min(0),
-    data: spelled(BASE64URL_PATTERN, 'base64url'),
+    data: matching(BASE64URL_PATTERN, 'base64url'),
   }),
 );
 /**
@@ -99,7 +89,7 @@ const filter = z.exactOptional(
  */
 export const rangeClaims = z.strictObject({ salt, branches: byPrefix, leaves: byPrefix });
 const claims = z.exactOptional(rangeClaims);
-const prefixes = listOf(spelled(PREFIX_PATTERN, 'hex digits'), PREFIXES_MAX);
+const prefixes = listOf(matching(PREFIX_PATTERN, 'hex digits'), PREFIXES_MAX);
 
 const range = z
   .strictObject({ author: did, from: z.int().min(1), to: z.int() })
@@ -116,14 +106,14 @@ export const schemas: Schemas = {
     did,
     network: hash,
     // A Hello with another protocol is well-formed. The handshake refuses it, with the protocol as the reason.
-    protocol: spelled(PROTOCOL_PATTERN, 'a protocol like icn/gossip/1'),
+    protocol: matching(PROTOCOL_PATTERN, 'a protocol like icn/gossip/1'),
     nonce,
     inflates: z.exactOptional(z.literal(true)),
   }),
   'hello-proof': z.strictObject({
     type: z.literal('hello-proof'),
     nonce,
-    signature: spelled(SIGNATURE_PATTERN, '64 bytes in base64url'),
+    signature: matching(SIGNATURE_PATTERN, '64 bytes in base64url'),
   }),
   ping: z.strictObject({ type: z.literal('ping'), nonce, baseUnknown: z.exactOptional(topic) }),
   pong: z.strictObject({ type: z.literal('pong'), nonce }),

@@ -47,7 +47,7 @@ const decisionOf = (facts: MergeFacts): MergeDecision => ({
       (sum, { length }) => sum + length,
       0,
     ),
-  ...facts, // The spread comes last, because Node 20 is slow to add fields after a spread.
+  ...facts,
 });
 
 /** Whether a batch has accepted, quarantined or displaced any entry. */

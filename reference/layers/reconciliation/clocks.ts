@@ -9,6 +9,7 @@ import type { Did, RecordId } from '#contracts/identifiers.ts';
 import { tipsText, type Knowledge, type Tip } from '#contracts/knowledge.ts';
 import { CLOCK_COMPONENTS_MAX, type SequenceRange } from '#contracts/messages.ts';
 import type { Summary } from '#contracts/reconciliation.ts';
+import { isPartial } from '#reference/layers/shared/partial-digest.ts';
 
 /** Bounds on the ranges of one request, so that a false counter of 2^53 costs nothing. */
 const RANGES_MAX = 256;
@@ -22,10 +23,6 @@ export const fingerprintOf = (content: Content, knowledge: Knowledge): string =>
   const tips = knowledge.tips();
   return fingerprints.getOrInsertComputed(tips, () => content.hash(tipsText(tips)));
 };
-
-/** Whether a digest may have left authors out, because it has the maximum number of them. */
-const isPartial = ({ clock }: Summary): boolean =>
-  Object.keys(clock).length >= CLOCK_COMPONENTS_MAX;
 
 /** An author's counter in the clock of a digest. */
 export const counterOf = (digest: Summary, author: Did): number =>

@@ -9,15 +9,10 @@
 import type { Content } from '#contracts/content.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import { tipsText, type Knowledge, type Tip } from '#contracts/knowledge.ts';
-import { CLOCK_COMPONENTS_MAX } from '#contracts/messages.ts';
 import type { Summary } from '#contracts/reconciliation.ts';
 
 /** The maximum number of branches that are tried. Each costs one hash of all tips. */
 const BRANCHES_MAX = 16;
-
-/** Whether a digest may have left authors out, because it lists the maximum number of them. */
-export const isPartial = ({ clock }: Summary): boolean =>
-  Object.keys(clock).length >= CLOCK_COMPONENTS_MAX;
 
 /** Whether the version vector of a digest counts records that this node lacks. */
 export const isBehind = (knowledge: Knowledge, digest: Summary): boolean => {

@@ -10,11 +10,12 @@ import type { Content } from '#contracts/content.ts';
 import type { Host } from '#contracts/host.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import { BATCH_MAX, type Digest, type Response, type TopicMessage } from '#contracts/messages.ts';
+import { isPartial } from '#reference/layers/shared/partial-digest.ts';
 import type { RecordStore } from '../durable/record-store.ts';
 import { gossipOf, type Gossips } from '../topics/gossips.ts';
 import { isDurable, isLedger } from '../topics/policies.ts';
 import type { Confirmations } from './confirmations.ts';
-import { isBehind, isPartial, tipsOfSender } from './digest-tips.ts';
+import { isBehind, tipsOfSender } from './digest-tips.ts';
 
 /** How many probed ids are remembered for each peer and topic. */
 const PROBED_MAX = 8 * BATCH_MAX;

@@ -9,9 +9,9 @@ import type { VectorClock } from '#contracts/clock.ts';
 import type { Host } from '#contracts/host.ts';
 import type { Did, Topic } from '#contracts/identifiers.ts';
 import type { Lag } from '#contracts/replicas.ts';
+import { isPartial } from '#reference/layers/shared/partial-digest.ts';
 import { gossipOf, type Gossips } from '../topics/gossips.ts';
 import { isDurable } from '../topics/policies.ts';
-import { isPartial } from './digest-tips.ts';
 import type { Holding, Holdings } from './holdings.ts';
 
 /**

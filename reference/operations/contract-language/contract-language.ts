@@ -33,7 +33,7 @@ import { linesOf } from './entry.ts';
 import { Flaw, readExpression, type Evaluate, type Scope } from './expressions.ts';
 import { needType, spend, type Execution } from './run.ts';
 import { readBody, readName, type Execute } from './statements.ts';
-import { Halt, decode, encode, type Value } from './values.ts';
+import { isObject, Halt, decode, encode, type Value } from './values.ts';
 
 interface Rule {
   readonly name: string;
@@ -46,11 +46,10 @@ type Fields = { readonly [key: string]: Json };
 
 /** The fields of an object that has these keys, all of them and no others. */
 const fieldsOf = (json: Json | undefined, keys: readonly string[], where: string): Fields => {
-  const isObject = typeof json === 'object' && json !== null && !Array.isArray(json);
-  if (!isObject || Object.keys(json).sort().join() !== [...keys].sort().join()) {
+  if (!isObject(json) || Object.keys(json).sort().join() !== [...keys].sort().join()) {
     throw new Flaw('malformed', `${where}: expected the keys ${keys.join(', ')}`);
   }
-  return json as Fields;
+  return json;
 };
 
 const listOf = (json: Json | undefined, max: number, where: string): readonly Json[] => {
@@ -82,9 +81,8 @@ const readState = (
   json: Json | undefined,
   isDid: (text: string) => boolean,
 ): Map<string, Value> => {
-  const isObject = typeof json === 'object' && json !== null && !Array.isArray(json);
-  const entries = isObject ? Object.entries(json as Fields) : [];
-  if (!isObject || entries.length > STATES_MAX) {
+  const entries = isObject(json) ? Object.entries(json) : [];
+  if (!isObject(json) || entries.length > STATES_MAX) {
     throw new Flaw('malformed', `state: expected an object of at most ${STATES_MAX} values`);
   }
   return new Map(

@@ -13,7 +13,7 @@ import { NAME_PATTERN } from '#contracts/contract-language.ts';
 import type { Json } from '#contracts/identifiers.ts';
 import { Flaw, countNode, readExpression, type Evaluate, type Scope } from './expressions.ts';
 import { needType, spend, type Execution } from './run.ts';
-import { Halt, soleEntry, string, type Value } from './values.ts';
+import { isObject, Halt, soleEntry, string, type Value } from './values.ts';
 
 /** A compiled statement: changes the run, and spends its fuel. */
 export type Execute = (run: Execution) => void;
@@ -86,12 +86,10 @@ const readEach = (json: Json, scope: Scope, where: string): Execute => {
 const TRANSFER_KEYS = ['amount', 'provider', 'receiver'];
 
 const readTransfer = (json: Json, scope: Scope, where: string): Execute => {
-  const isObject = typeof json === 'object' && json !== null && !Array.isArray(json);
-  if (!isObject || Object.keys(json).sort().join() !== TRANSFER_KEYS.join()) {
+  if (!isObject(json) || Object.keys(json).sort().join() !== TRANSFER_KEYS.join()) {
     throw new Flaw('malformed', `${where}: expected provider, receiver and amount`);
   }
-  const given = json as { readonly [key: string]: Json };
-  const part = (key: string): Evaluate => readExpression(given[key]!, scope, `${where}.${key}`);
+  const part = (key: string): Evaluate => readExpression(json[key]!, scope, `${where}.${key}`);
   const [providerOf, receiverOf, amountOf] = [part('provider'), part('receiver'), part('amount')];
   return (run) => {
     const provider = needType(providerOf(run), 'did', where).value;

@@ -185,3 +185,7 @@ export const encode = (value: Value): JsonValue => {
       };
   }
 };
+
+/** Whether a value of JSON is an object with keys, and not a list or `null`. */
+export const isObject = (json: Json | undefined): json is { readonly [key: string]: Json } =>
+  typeof json === 'object' && json !== null && !Array.isArray(json);

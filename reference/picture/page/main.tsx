@@ -16,7 +16,7 @@ import './drawings/illustrations.css';
 
 const read = async (): Promise<PageContent> => {
   const text = document.getElementById('takes')?.textContent ?? '';
-  const bytes = Uint8Array.from(atob(text.trim()), (letter) => letter.charCodeAt(0));
+  const bytes = Uint8Array.fromBase64(text);
   const whole = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw'));
   return (await new Response(whole).json()) as PageContent;
 };

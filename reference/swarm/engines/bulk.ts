@@ -16,7 +16,6 @@
  * `stamps[i]` is the round in which agent i learned the state. It is set once, and the hash of all stamps is the trace.
  */
 import { blake3 } from '@noble/hashes/blake3.js';
-import { bytesToHex } from '@noble/hashes/utils.js';
 import type { Level } from '#contracts/hierarchy.ts';
 import type { AgentNumber, RoundReport } from '#contracts/swarm.ts';
 import { bitOf, bitsBetween, bitsFor, lowestBit, setBit } from './bits.ts';
@@ -196,6 +195,6 @@ export const bulkRun = (options: BulkOptions): BulkRun => {
     rounds,
     correct,
     learnedIn: (agent) => (stamps[agent]! < SILENT ? stamps[agent] : undefined),
-    traceHash: () => bytesToHex(blake3(stamps)),
+    traceHash: () => blake3(stamps).toHex(),
   };
 };

@@ -22,7 +22,6 @@
  * its random numbers differently from the bulk engine, so the same seed gives another run.
  */
 import { blake3 } from '@noble/hashes/blake3.js';
-import { bytesToHex } from '@noble/hashes/utils.js';
 import { ROUNDS_MAX } from '../sizing/oracle.ts';
 import { noSwarmTelemetry } from '../telemetry/signals.ts';
 import { binomial } from './binomial.ts';
@@ -165,6 +164,6 @@ export const skippingRun = (options: SkippingOptions): BulkRun => {
     rounds,
     correct,
     learnedIn: (agent) => (stamps[agent]! < SILENT ? stamps[agent] : undefined),
-    traceHash: () => bytesToHex(blake3(stamps)),
+    traceHash: () => blake3(stamps).toHex(),
   };
 };

@@ -1,11 +1,11 @@
 /** `npm run grade cohort`: grades a class. */
+import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { isEnvelopeOpen, printJson } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { replacedLines } from '#reference/terminal/replaced.ts';
 import { capital } from '#reference/terminal/words.ts';
 import { counted, field } from '../../context/layout.ts';
-import { makeFolder } from '../../context/make-folder.ts';
 import { shown } from '../../context/places.ts';
 import { unreadFieldLines } from '../../context/schedule.ts';
 import { findSandbox } from '../../grading/node/sandbox.ts';
@@ -109,7 +109,7 @@ const run: Command['run'] = async (args, { places, note, say }) => {
   const request = await readRequest(args, places);
   const { out, classFile, withSemicolon } = request;
   const { entrants: taken, decisions, layouts, kept, ...read } = await readClass(request);
-  makeFolder(path.join(out, 'students'));
+  mkdirSync(path.join(out, 'students'), { recursive: true });
   const punctual = keepPunctual(out, taken, kept ?? (await keptByEarlierRelease(out, taken)));
   const before = { ...read.before, punctual };
   writeHistory(out, before);

@@ -3,7 +3,6 @@
  * are needed. Neither the packages of a project nor a zip bomb therefore costs time or space.
  */
 import { isUtf8 } from 'node:buffer';
-import { createReadStream } from 'node:fs';
 import { crc32 } from 'node:zlib';
 import {
   type Entry as ZipEntry,
@@ -17,8 +16,6 @@ import { archived, type Entry, isIgnored, type Quota } from './contents.ts';
 
 const FILE_TYPES = 0o170000;
 const LINK = 0o120000;
-const END_RECORD = { signature: 'PK\u0005\u0006', bytes: 22 };
-const PADDED_BYTES_MAX = 10_000_000;
 const UTF8_FLAG = 0x800;
 /** `read` checks each size, because yauzl would refuse the whole archive for one wrong entry. */
 const OPTIONS = { autoClose: false, decodeStrings: false, validateEntrySizes: false };
@@ -31,23 +28,13 @@ const isLink = ({ externalFileAttributes }: ZipEntry): boolean =>
 const nameOf = ({ fileNameRaw, extraFields }: ZipEntry): string =>
   getFileNameLowLevel(isUtf8(fileNameRaw) ? UTF8_FLAG : 0, fileNameRaw, extraFields, false);
 
-/** bsdtar fills its last block with zeros if it writes to a pipe, and yauzl refuses bytes after the end record. */
-const unpadded = async (from: string | Buffer): Promise<Buffer> => {
-  const bytes =
-    typeof from === 'string' ? await readAll(createReadStream(from), PADDED_BYTES_MAX) : from;
-  const end = bytes.lastIndexOf(END_RECORD.signature) + END_RECORD.bytes;
-  const isPadded =
-    bytes.length <= PADDED_BYTES_MAX && bytes.subarray(end).every((byte) => byte === 0);
-  return isPadded ? bytes.subarray(0, end) : Buffer.alloc(0);
-};
-
 /** Opens a path or bytes. The caller closes the result. */
 export const openZip = (from: string | Buffer): Promise<ZipFile> =>
-  (typeof from === 'string' ? openPromise(from, OPTIONS) : fromBufferPromise(from, OPTIONS))
-    .catch(async () => fromBufferPromise(await unpadded(from), OPTIONS))
-    .catch((error: unknown) => {
+  (typeof from === 'string' ? openPromise(from, OPTIONS) : fromBufferPromise(from, OPTIONS)).catch(
+    (error: unknown) => {
       throw new Error('it is damaged or incomplete', { cause: error });
-    });
+    },
+  );
 
 const read = async (zip: ZipFile, entry: ZipEntry, bytesMax: number): Promise<Buffer> => {
   if (entry.isEncrypted()) throw new Error('it has a password');

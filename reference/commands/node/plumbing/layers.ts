@@ -42,8 +42,6 @@ const hexOf = (fields: Fields, name: string, bytes?: number): Outcome<Uint8Array
   return { ok: true, value: Buffer.from(text, 'hex') };
 };
 
-const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
-
 const canon = (input: Uint8Array): Result => {
   const parsed = content.parse(input);
   if (!parsed.ok) return parsed;
@@ -73,20 +71,20 @@ const did = (input: Uint8Array): Result => {
   if (text !== undefined) {
     if (typeof text !== 'string') return refused('params_invalid', 'did: expected a text');
     const key = layer.publicKey(text);
-    return key.ok ? ok({ did: text, publicKey: hex(key.value) }) : key;
+    return key.ok ? ok({ did: text, publicKey: key.value.toHex() }) : key;
   }
   if (fields.value['seed'] !== undefined) {
     const seed = hexOf(fields.value, 'seed', 32);
     if (!seed.ok) return seed;
     const signer = createSigner(seed.value);
     const key = layer.publicKey(signer.did);
-    return key.ok ? ok({ did: signer.did, publicKey: hex(key.value) }) : key;
+    return key.ok ? ok({ did: signer.did, publicKey: key.value.toHex() }) : key;
   }
   const key = hexOf(fields.value, 'publicKey', 32);
   if (!key.ok) return key;
   const spelled = layer.did(key.value);
   const back = layer.publicKey(spelled);
-  return back.ok ? ok({ did: spelled, publicKey: hex(key.value) }) : back;
+  return back.ok ? ok({ did: spelled, publicKey: key.value.toHex() }) : back;
 };
 
 /** `{seed, message}` in hex gives a signature; `{seed, record}` a signed record. */
@@ -100,7 +98,7 @@ const sign = (input: Uint8Array): Result => {
   if (record === undefined) {
     const message = hexOf(fields.value, 'message');
     return message.ok
-      ? ok({ did: signer.did, signature: hex(signer.sign(message.value)) })
+      ? ok({ did: signer.did, signature: signer.sign(message.value).toHex() })
       : message;
   }
   const draft = record as unknown as Draft; // The call of `open` below checks every field.

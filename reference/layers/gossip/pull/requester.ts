@@ -8,8 +8,9 @@
 import type { Effect } from '#contracts/effects.ts';
 import type { GossipOptions } from '#contracts/gossip.ts';
 import type { Did } from '#contracts/identifiers.ts';
-import { CLOCK_COMPONENTS_MAX, type PullRequest, type PullResponse } from '#contracts/messages.ts';
+import { type PullRequest, type PullResponse } from '#contracts/messages.ts';
 import type { Pull as PullQuery, Summary } from '#contracts/reconciliation.ts';
+import { isPartial } from '#reference/layers/shared/partial-digest.ts';
 import { randomNonce, randomSalt } from '../random.ts';
 import type { GossipState } from '../state.ts';
 import type { OpenPull } from './active-pull.ts';
@@ -19,10 +20,6 @@ const POSTPONE_MS_MAX = 60_000;
 
 const isEmpty = ({ ranges, filter, claims }: PullQuery): boolean =>
   ranges.length === 0 && !filter && !claims;
-
-/** Whether a digest may have left authors out, because it lists the maximum number of them. */
-const isPartial = ({ clock }: Summary): boolean =>
-  Object.keys(clock).length >= CLOCK_COMPONENTS_MAX;
 
 /** Makes the functions that open a pull. They return the effects that send the request and set its timer. */
 export const createRequester = (options: GossipOptions, state: GossipState) => {

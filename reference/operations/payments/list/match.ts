@@ -9,7 +9,6 @@
  * hashes as a tag beside the entry: `LINE`, or `LINE/TITLE`.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { NodeTags } from '#contracts/node.ts';
 import { visible } from '#reference/terminal/printable.ts';
 import type { Earlier } from '../earlier.ts';
@@ -39,7 +38,9 @@ const CANDIDATES_MAX = 5;
 export const TAG_PATTERN = /^[0-9a-f]{32}(?:\/[0-9a-f]{32})?$/;
 
 const hashOf = (value: unknown): string =>
-  bytesToHex(sha256(utf8ToBytes(JSON.stringify(value))).subarray(0, 16));
+  sha256(new TextEncoder().encode(JSON.stringify(value)))
+    .subarray(0, 16)
+    .toHex();
 
 /** The order of the columns does not matter. */
 const lineHashOf = (memo: string, unread: Line['unread'] = []): string =>

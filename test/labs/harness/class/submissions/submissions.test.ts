@@ -167,10 +167,6 @@ test.each<[string, Promise<Buffer>]>([
     'a hard link to an ignored file',
     linked({ ...importing('ö.ts'), '.history/a': CODE }, 'ö.ts', '.history/a'),
   ],
-  [
-    'padding',
-    unflagged('ö.ts', Buffer.from('ö.ts')).then((bytes) => Buffer.concat([bytes], 10_240)),
-  ],
   ['an appended version', tar({ ...importing('ö.ts'), 'ö.ts': '// old', './ö.ts': CODE })],
 ])('an archive with %s gives the same as its files', async (_, archive) => {
   const { submission } = await take({ ...importing('ö.ts'), 'ö.ts': CODE });

@@ -2,6 +2,7 @@
  * The exam question about flaws for lab 07 (gossip): other rules for causal delivery. The student finds an entry that a
  * node then stores too early.
  */
+import { sum } from '#reference/layers/shared/sum.ts';
 import { listed } from '#reference/picture/sentences.ts';
 import type { Random } from '#reference/sim/random.ts';
 import { table } from '../template.ts';
@@ -28,7 +29,6 @@ interface Delivery extends Change<State> {
   readonly stores: (entry: Entry, stored: Vector) => boolean;
 }
 
-const sumOf = (vector: Vector): number => vector.reduce((sum, count) => sum + count, 0);
 const merged = (a: Vector, b: Vector): Vector => a.map((count, at) => Math.max(count, b[at]!));
 
 /** Returns by how much each counter of the entry's timestamp exceeds the node's counter. */
@@ -60,7 +60,7 @@ const CHANGES: Readonly<Record<string, Delivery>> = {
   sum: {
     rule: 'The sum of T is at most 1 larger than the sum of V.',
     inGeneral: 'Yes. In the sum, concurrent entries that the node stores make up for missing ones.',
-    stores: ({ timestamp }, stored) => sumOf(timestamp) <= sumOf(stored) + 1,
+    stores: ({ timestamp }, stored) => sum(timestamp) <= sum(stored) + 1,
   },
   largest: {
     rule: 'No counter of T is larger than the largest counter of V.',
@@ -71,7 +71,7 @@ const CHANGES: Readonly<Record<string, Delivery>> = {
     rule: 'Exactly one counter, whichever it is, is larger in T than in V, and only by 1.',
     inGeneral:
       'No. For a new entry, that counter is its writer’s, so the entry itself is all that the node lacks.',
-    stores: (entry, stored) => sumOf(leadsOf(entry, stored)) === 1,
+    stores: (entry, stored) => sum(leadsOf(entry, stored)) === 1,
   },
 };
 
