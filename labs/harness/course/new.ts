@@ -1,5 +1,5 @@
 /** `murmuration-kit new my-course`: makes a course folder, and never changes a file that exists. */
-import { copyFileSync, existsSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
@@ -12,7 +12,6 @@ import { print } from '../naming.ts';
 import { KIT } from '../context/manifest.ts';
 import { addressOf, type Address } from './address.ts';
 import { filesOf } from './folder.ts';
-import { makeFolder } from '../context/make-folder.ts';
 
 /** A folder with only these entries counts as empty: a git repository, and a file that macOS writes by itself. */
 const UNSEEN = ['.git', '.DS_Store'];
@@ -43,11 +42,11 @@ const write = (folder: string, typed: string): Address => {
   const address = addressOf();
   const written: string[] = [];
   try {
-    const made = makeFolder(folder);
+    const made = mkdirSync(folder, { recursive: true });
     if (made !== undefined) written.push(made);
     for (const [name, text] of Object.entries(filesOf(address.text))) {
       const file = path.join(folder, name);
-      const parent = makeFolder(path.dirname(file));
+      const parent = mkdirSync(path.dirname(file), { recursive: true });
       if (parent !== undefined) written.push(parent);
       writeFileSync(file, text, { flag: 'wx' });
       written.push(file);
