@@ -20,6 +20,12 @@ export interface PageBundle {
   readonly style: string;
 }
 
+/**
+ * The oldest browsers that the kit supports, as targets of esbuild. They are the first that have all built-ins of `lib`
+ * in the tsconfig.json of the pages and of the workbench.
+ */
+export const BROWSERS: string[] = ['chrome147', 'firefox147', 'safari27.3'];
+
 /** The entry point of the page's script. */
 export const MAIN = fileURLToPath(new URL('./page/main.tsx', import.meta.url));
 
@@ -46,7 +52,7 @@ export const bundlePage = async (entry: string): Promise<PageBundle> => {
     minify: true,
     format: 'iife',
     platform: 'browser',
-    target: ['chrome110', 'firefox115', 'safari16.4'],
+    target: BROWSERS,
     jsx: 'automatic',
     jsxImportSource: 'preact',
     define: { 'process.env.NODE_ENV': '"production"' },

@@ -8,6 +8,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build, type Metafile } from 'esbuild';
+import { BROWSERS } from '../../../reference/picture/document.ts';
 import { ROOT } from '../../../reference/start/bundle.mjs';
 
 const standIn = (name: string): string => join(import.meta.dirname, '../stand-ins', `${name}.ts`);
@@ -70,7 +71,7 @@ export const workerScript = async (
     // Only this format allows `await` at the top level.
     format: 'esm',
     platform: 'browser',
-    target: 'es2022',
+    target: BROWSERS,
     legalComments: 'none',
     logLevel: 'silent',
   });
