@@ -33,7 +33,7 @@ import { diskAdvice } from './disk-advice.ts';
 import { writeFileDurably } from './durable-file.ts';
 import { whyUnreadable, whyUnwritable } from './file-reason.ts';
 import { isOpenMode, isOpenToOthers } from './private-file.ts';
-import { unmarked } from './plain-text.ts';
+import { decodeText } from './text-encoding.ts';
 
 export interface KeyFileOptions {
   /** The passphrase that seals the seed. It is normalised to NFC, so that it can be typed on different keyboards. */
@@ -90,7 +90,7 @@ export const keyFileText = async (
 ): Promise<string> => {
   const fields =
     passphrase === undefined
-      ? { kind: KIND, seed: Buffer.from(seed).toString('hex') }
+      ? { kind: KIND, seed: seed.toHex() }
       : await seal(seed, passphrase, cost);
   return `${JSON.stringify({ ...fields, checksum: checksumOf(fields) })}\n`;
 };
@@ -196,17 +196,13 @@ const readText = async (
 ): Promise<{ readonly text: string; readonly mode: number }> => {
   try {
     // Without O_NONBLOCK a pipe would wait for its writer.
-    const file = await open(path, constants.O_RDONLY | (constants.O_NONBLOCK ?? 0));
-    try {
-      const status = await file.stat();
-      // A device or a pipe has no size and may never end.
-      if (!status.isFile()) throw unreadable(path, 'it is not a file');
-      if (status.size === 0) throw empty(path);
-      if (status.size > KEY_FILE_BYTES_MAX) throw unreadable(path, `it has ${status.size} bytes`);
-      return { text: unmarked(await file.readFile()).toString(), mode: status.mode };
-    } finally {
-      await file.close();
-    }
+    await using file = await open(path, constants.O_RDONLY | (constants.O_NONBLOCK ?? 0));
+    const status = await file.stat();
+    // A device or a pipe has no size and may never end.
+    if (!status.isFile()) throw unreadable(path, 'it is not a file');
+    if (status.size === 0) throw empty(path);
+    if (status.size > KEY_FILE_BYTES_MAX) throw unreadable(path, `it has ${status.size} bytes`);
+    return { text: decodeText(await file.readFile()), mode: status.mode };
   } catch (cause) {
     if (cause instanceof Fault) throw cause;
     if ((cause as NodeJS.ErrnoException).code === 'ENOENT') {

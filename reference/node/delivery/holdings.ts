@@ -10,11 +10,12 @@ import type { Content } from '#contracts/content.ts';
 import type { Host } from '#contracts/host.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import { BATCH_MAX, type Digest, type Response, type TopicMessage } from '#contracts/messages.ts';
+import { isPartial } from '#reference/layers/shared/partial-digest.ts';
 import type { RecordStore } from '../durable/record-store.ts';
 import { gossipOf, type Gossips } from '../topics/gossips.ts';
 import { isDurable, isLedger } from '../topics/policies.ts';
 import type { Confirmations } from './confirmations.ts';
-import { isBehind, isPartial, tipsOfSender } from './digest-tips.ts';
+import { isBehind, tipsOfSender } from './digest-tips.ts';
 
 /** How many probed ids are remembered for each peer and topic. */
 const PROBED_MAX = 8 * BATCH_MAX;
@@ -97,8 +98,7 @@ export const createHoldings = (options: HoldingsOptions): Holdings => {
 
   const onDigest = (peer: Did, digest: Digest): void => {
     const { topic } = digest;
-    const topics = byPeer.get(peer) ?? new Map<Topic, Holding>();
-    byPeer.set(peer, topics);
+    const topics = byPeer.getOrInsertComputed(peer, () => new Map());
     const kept = topics.get(topic) ?? { peer, topic, requests: 0, probed: new Map() };
     const fresh = { digest, receivedAtMs: options.monotonic(), tips: undefined, isPulled: false };
     const holding = Object.assign(kept, fresh);

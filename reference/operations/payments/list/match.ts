@@ -9,7 +9,6 @@
  * hashes as a tag beside the entry: `LINE`, or `LINE/TITLE`.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { NodeTags } from '#contracts/node.ts';
 import { visible } from '#reference/terminal/printable.ts';
 import type { Earlier } from '../earlier.ts';
@@ -39,7 +38,9 @@ const CANDIDATES_MAX = 5;
 export const TAG_PATTERN = /^[0-9a-f]{32}(?:\/[0-9a-f]{32})?$/;
 
 const hashOf = (value: unknown): string =>
-  bytesToHex(sha256(utf8ToBytes(JSON.stringify(value))).subarray(0, 16));
+  sha256(new TextEncoder().encode(JSON.stringify(value)))
+    .subarray(0, 16)
+    .toHex();
 
 /** The order of the columns does not matter. */
 const lineHashOf = (memo: string, unread: Line['unread'] = []): string =>
@@ -59,7 +60,7 @@ const indexOf = (payments: readonly Earlier[], keysOf: (payment: Earlier) => rea
   const index = new Map<string, Set<Earlier>>();
   for (const payment of payments) {
     for (const key of keysOf(payment).map((each) => `${payment.transfer} ${each}`)) {
-      index.set(key, (index.get(key) ?? new Set()).add(payment));
+      index.getOrInsertComputed(key, () => new Set()).add(payment);
     }
   }
   const setsOf = ({ transfers }: Line, keys: readonly string[]) =>
@@ -79,8 +80,7 @@ const indexOf = (payments: readonly Earlier[], keysOf: (payment: Earlier) => rea
     /** Takes the first matching payment out of `free`. A cursor skips those that were taken before. */
     take(line: Line, keys: readonly string[], free: Set<Earlier>): Earlier | undefined {
       for (const set of setsOf(line, keys)) {
-        const cursor = cursors.get(set) ?? set.values();
-        cursors.set(set, cursor);
+        const cursor = cursors.getOrInsertComputed(set, () => set.values());
         for (let next = cursor.next().value; next; next = cursor.next().value) {
           if (free.delete(next)) return next;
         }
