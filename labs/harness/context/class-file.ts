@@ -4,8 +4,10 @@
  * `schedule.ts` reads its dates and weights.
  */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import * as z from 'zod';
+import { fileURLToPath } from 'node:url';
+import type * as Zod from 'zod';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import { NOT_UTF8, validText } from '#reference/host/text-encoding.ts';
 import type { Penalty } from './schedule-text.ts';
@@ -36,21 +38,19 @@ const BYTES_MAX = 10_000;
 export const WEIGHT_RANGE = [0.01, 100] as const;
 export const PERCENT_RANGE = [0, 100] as const;
 
-const numberIn = ([min, max]: readonly [number, number]) =>
-  z.number(`expected a number from ${min} to ${max}, without quotation marks`).min(min).max(max);
-
-const time = () =>
-  z.iso.datetime({
+/**
+ * Makes the schema, which accepts unknown fields from later versions. Loading zod and making the first schema take
+ * 60 ms, so both happen only if there is a class file. By its name alone, `require` would load a second copy of zod.
+ */
+const createSchema = () => {
+  const z = createRequire(import.meta.url)(fileURLToPath(import.meta.resolve('zod'))) as typeof Zod;
+  const numberIn = ([min, max]: readonly [number, number]) =>
+    z.number(`expected a number from ${min} to ${max}, without quotation marks`).min(min).max(max);
+  const time = z.iso.datetime({
     offset: true,
     error: 'expected a time with its zone, such as 2027-03-01T23:59:00+01:00',
   });
-
-/**
- * Makes the schema, which accepts unknown fields from later versions. It is made only if there is a class file, because
- * the first schema costs 20 ms.
- */
-const createSchema = () =>
-  z.object({
+  return z.object({
     schema: z.literal('murmuration/class/1', {
       error: 'expected "murmuration/class/1"; a newer kit may have written the file',
     }),
@@ -64,13 +64,13 @@ const createSchema = () =>
       .trim()
       .toLowerCase()
       .regex(/^[0-9a-f]{32}$/, 'expected 32 hexadecimal digits'),
-    due: time().exactOptional(),
+    due: time.exactOptional(),
     labs: z
       .array(z.string(), 'expected numbers of labs, such as ["07"]')
       .nonempty()
       .exactOptional(),
     dates: z
-      .record(z.string(), time(), 'expected a time for each lab: { "07": TIME }')
+      .record(z.string(), time, 'expected a time for each lab: { "07": TIME }')
       .exactOptional(),
     weights: z
       .record(z.string(), numberIn(WEIGHT_RANGE), 'expected a number for each lab: { "07": 2 }')
@@ -85,6 +85,7 @@ const createSchema = () =>
       )
       .exactOptional(),
   });
+};
 
 const damaged = (file: string, reason: string): Fault =>
   new Fault('usage', `${file}: ${reason}. Correct it, or ask your teacher for a good copy`);

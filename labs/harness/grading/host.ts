@@ -44,7 +44,7 @@ export interface HostFiles {
   /** Decodes a source file. Every line of the result ends in `\n`. */
   readText(file: string): Promise<string>;
   /** Reads a file synchronously, well enough to search it for ASCII words. Returns '' if the file cannot be read. */
-  readAscii(file: string): string;
+  readTextOrEmpty(file: string): string;
   /** Returns the `file:` URL by which stack traces name a script. */
   urlOf(file: string): string;
 }

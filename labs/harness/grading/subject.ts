@@ -64,7 +64,7 @@ const linkProblem = (file: string): LoadProblem => ({
 export const isEarlierFolder = (files: HostFiles, folder: string | undefined): boolean =>
   folder !== undefined &&
   (files.exists(path.join(folder, 'questions.ts')) ||
-    files.readAscii(path.join(folder, ANSWERS)).includes('./questions.'));
+    files.readTextOrEmpty(path.join(folder, ANSWERS)).includes('./questions.'));
 
 /**
  * Returns the subject for a folder, or a problem if a lab file is missing or is a symbolic link out of the folder. For

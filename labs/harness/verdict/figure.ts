@@ -13,9 +13,9 @@ export interface ExplainedFigure extends Pick<Figure, 'price'> {
   readonly bestPrice?: string;
 }
 
-/** Writes a number like `7 271` or `13.7`. */
+/** Writes a number like `7 271` or `13.7`. The first call of `toLocaleString` would delay a verdict by 25 ms. */
 export const numberText = (value: number): string =>
-  value.toLocaleString('en-US').replaceAll(',', ' ');
+  String(Number(value.toFixed(3))).replaceAll(/(?<=\d)(?=(?:\d{3})+\b)/g, ' ');
 
 const figureText = ({ value, unit, reference, better, verb }: Figure): string =>
   `${numberText(value)} ${unit} (${better} is better); the reference ${verb ?? (better === 'less' ? 'needs' : 'reaches')} ${numberText(reference)}`;

@@ -3,11 +3,9 @@
  * the code files in it. Each line of its input is a JSON list of files. It answers with one line of JSON: the most
  * helpful type error for these files, or null. See types.ts.
  */
-import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import ts from '@typescript/typescript6';
-import { decodeText } from '#reference/host/text-encoding.ts';
 import { readOptions } from './compiler-options.ts';
 import { clearestOf, reasonOf } from './mistakes/diagnostics.ts';
 import { mistakeIn } from './mistakes/mistakes.ts';
@@ -22,8 +20,6 @@ const createHost = (): ts.CompilerHost => {
   const { getSourceFile } = host;
   const parsed = new Map<string, ts.SourceFile | undefined>();
   host.jsDocParsingMode = ts.JSDocParsingMode.ParseForTypeErrors;
-  // By itself, the compiler would read UTF-16 without a byte-order mark as UTF-8.
-  host.readFile = (path) => (existsSync(path) ? decodeText(readFileSync(path)) : undefined);
   host.getSourceFile = (path, ...rest) => {
     if (!parsed.has(path)) parsed.set(path, getSourceFile(path, ...rest));
     return parsed.get(path);

@@ -7,7 +7,7 @@
  * globals.
  */
 import { writeSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import { createRequire, flushCompileCache } from 'node:module';
 import process from 'node:process';
 import { setImmediate } from 'node:timers';
 import * as vm from 'node:vm';
@@ -79,6 +79,8 @@ export const serveInProcess = (
     });
   };
 
+  // Node.js would write the cache at the exit, but the grader kills its children.
+  flushCompileCache();
   if (process.env[USAGE_REPORTS.variable]) void startUsageReports().then(listen);
   else listen();
 };

@@ -1,6 +1,7 @@
 /** Implements the grader's file access in Node.js, by reading from the disk. */
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
+import { decodeText } from '#reference/host/text-encoding.ts';
 import { ROOT } from '#start/built.mjs';
 import type { HostFiles } from '../host.ts';
 import { readText } from './source-text.ts';
@@ -18,10 +19,9 @@ export const diskFiles: HostFiles = {
   },
   realPath: (path) => realpathSync(path),
   readText,
-  readAscii(file) {
+  readTextOrEmpty(file) {
     try {
-      // In UTF-16, every second byte of an ASCII word is zero.
-      return readFileSync(file, 'latin1').replaceAll('\0', '');
+      return decodeText(readFileSync(file));
     } catch {
       return '';
     }

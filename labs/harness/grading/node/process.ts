@@ -55,6 +55,8 @@ const start = ({ kit, others, limits, debug, sandbox, traps }: ChildOptions): Ch
     env: {
       ...ENVIRONMENT,
       ...editor,
+      // Node.js uses a compile cache only if it may also write to it, which a student's code must not.
+      ...(!sandbox && { NODE_COMPILE_CACHE: process.env['NODE_COMPILE_CACHE'] }),
       ...(traps && { [TRAPS]: JSON.stringify(traps) }),
       ...(isReporting && { [USAGE_REPORTS.variable]: '1' }),
     },

@@ -20,14 +20,15 @@ export const ENVIRONMENT = {
   ...(process.platform === 'win32' && { SystemRoot: process.env['SystemRoot'] }),
 };
 
-/** Linux programs that wrap a command. Each one replaces itself with the command that follows it (`exec`). */
-const WRAPPERS = [
-  // This wrapper creates a network namespace without a usable interface, and needs no root privileges. It is a second
-  // barrier, because Node.js does not promise that its permission model stops malicious code.
-  ['unshare', '--map-root-user', '--net'],
-  // This wrapper ends the child if the grader is killed, even during an infinite loop.
-  ['setpriv', '--pdeathsig', 'KILL'],
-];
+/**
+ * A Linux command that creates a network namespace without a usable interface, and needs no root privileges. It is a
+ * second barrier, because Node.js does not promise that its permission model stops malicious code.
+ */
+const UNSHARE = ['unshare', '--map-root-user', '--net'];
+/** A Linux command that ends the child if the grader is killed, even during an infinite loop. */
+const SETPRIV = ['setpriv', '--pdeathsig', 'KILL'];
+/** The wrappers, the best first. Each command replaces itself with the one that follows it (`exec`). */
+const WRAPPERS = process.platform === 'linux' ? [[...UNSHARE, ...SETPRIV], UNSHARE, SETPRIV] : [];
 
 const run = promisify(execFile);
 
@@ -40,14 +41,10 @@ const works = (wrapper: readonly string[]): Promise<boolean> => {
   );
 };
 
-/** Returns the sandbox with the wrappers that work on this system. One call for each run is enough. */
+/** Returns the sandbox with the best wrapper that works on this system. One call for each run is enough. */
 export const findSandbox = async (): Promise<Sandbox> => {
-  let wrapper: readonly string[] = [];
-  for (const next of WRAPPERS) {
-    const longer = [...wrapper, ...next];
-    if (process.platform === 'linux' && (await works(longer))) wrapper = longer;
-  }
-  return { wrapper };
+  for (const wrapper of WRAPPERS) if (await works(wrapper)) return { wrapper };
+  return { wrapper: [] };
 };
 
 /** Returns the folder that a script must read. In the npm package that is `node_modules`, for the dependencies. */

@@ -34,7 +34,7 @@ export const createMemoryFiles = (kit: Texts, folder: string, learners: Texts): 
       // A replay token contains a hash of this text, so it must be the same text that the grader reads in the terminal.
       return text.replace(/^\uFEFF/, '').replaceAll(/\r\n?/g, '\n');
     },
-    readAscii: (file) => texts.get(file) ?? '',
+    readTextOrEmpty: (file) => texts.get(file) ?? '',
     urlOf: (file) => `file://${file}`,
   };
 };
