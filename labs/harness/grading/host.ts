@@ -43,7 +43,7 @@ export interface HostFiles {
   realPath(path: string): string;
   /** Decodes a source file. Every line of the result ends in `\n`. */
   readText(file: string): Promise<string>;
-  /** Reads a file synchronously, well enough to search it for ASCII words. Returns '' if the file cannot be read. */
+  /** Reads a file synchronously. Returns '' if the file cannot be read. */
   readTextOrEmpty(file: string): string;
   /** Returns the `file:` URL by which stack traces name a script. */
   urlOf(file: string): string;

@@ -10,6 +10,7 @@ import { writeSync } from 'node:fs';
 import { createRequire, flushCompileCache } from 'node:module';
 import process from 'node:process';
 import { setImmediate } from 'node:timers';
+import { setFlagsFromString } from 'node:v8';
 import * as vm from 'node:vm';
 import type { Adapter, Checkpoint } from '#checkpoint';
 import { nodeMeter } from '../../checks/memory.ts';
@@ -81,6 +82,9 @@ export const serveInProcess = (
 
   // Node.js would write the cache at the exit, but the grader kills its children.
   flushCompileCache();
+  // A child lives for a second, which is too short to repay the optimising compiler for functions with a few hundred
+  // calls. On the command line, a later Node.js that lacks this option would refuse to start.
+  setFlagsFromString('--invocation-count-for-maglev=2000');
   if (process.env[USAGE_REPORTS.variable]) void startUsageReports().then(listen);
   else listen();
 };
