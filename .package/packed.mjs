@@ -43,5 +43,4 @@ const scriptOf = (name) => path.join(ROOT, 'dist', `${name}.mjs`);
 export const built = (name) => Promise.resolve(scriptOf(name));
 
 /** @type {typeof import('../reference/start/built.mjs').wordsToRun} */
-export const wordsToRun = (file) =>
-  Promise.resolve(['--enable-source-maps', scriptOf(programOf(file))]);
+export const wordsToRun = (file) => ['--enable-source-maps', scriptOf(programOf(file))];

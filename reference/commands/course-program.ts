@@ -7,6 +7,6 @@ import { pathToFileURL } from 'node:url';
 /** Imports the file, or its script in the package. `file` is a path from the root of the kit. */
 export const importProgram = async <Exports>(file: string): Promise<Exports> => {
   const { wordsToRun } = await import('#start/built.mjs');
-  const words = await wordsToRun(file);
+  const words = wordsToRun(file);
   return (await import(pathToFileURL(words.at(-1)!).href)) as Exports;
 };

@@ -135,8 +135,8 @@ export const createActor = async (options: ActorOptions): Promise<Actor> => {
   let stream = new AbortController();
   let over = false;
 
-  const launch = async (): Promise<ChildProcess> => {
-    const run = await wordsToRun(program.file);
+  const launch = (): ChildProcess => {
+    const run = wordsToRun(program.file);
     const words = [...program.words, 'data', directory, 'host', '127.0.0.1'];
     if (transport !== 'quic') words.push('transport', transport);
     const started = spawn(
@@ -194,7 +194,7 @@ export const createActor = async (options: ActorOptions): Promise<Actor> => {
     async start() {
       // The script of an interrupted run continues for a step or two, and must not restart a node.
       if (over) throw new Fault('node_not_running', `${name} has left`);
-      child = await launch();
+      child = launch();
       stream = new AbortController();
       control = await within(`${name} to start`, START_MS, answering);
       void watchNode(control, (event) => heard(name, event), stream.signal);

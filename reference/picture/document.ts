@@ -21,10 +21,10 @@ export interface PageBundle {
 }
 
 /**
- * The oldest browsers that the kit supports, as targets of esbuild. They are the first that have all built-ins of `lib`
- * in the tsconfig.json of the pages and of the workbench.
+ * The oldest browsers that the kit supports, as targets of esbuild. They are the first that have the built-ins of ES2026,
+ * against which the types of the pages and of the workbench are checked. Safari lacks only `Error.isError`.
  */
-export const BROWSERS: string[] = ['chrome147', 'firefox147', 'safari27.3'];
+export const BROWSERS: string[] = ['chrome147', 'firefox147', 'safari26.4'];
 
 /** The entry point of the page's script. */
 export const MAIN = fileURLToPath(new URL('./page/main.tsx', import.meta.url));

@@ -34,9 +34,9 @@ export const MINE = path.join(ROOT, 'labs', 'mine');
  * The arguments with which `node` runs a file of the kit.
  *
  * @param {string} file relative to the root
- * @returns {Promise<readonly [...flags: string[], script: string]>}
+ * @returns {readonly [...flags: string[], script: string]}
  */
-export const wordsToRun = (file) => Promise.resolve([path.join(ROOT, file)]);
+export const wordsToRun = (file) => [path.join(ROOT, file)];
 
 /**
  * Makes a folder for the caches of a kit that is not written to: a package, a clone that a teacher shares, or one on a

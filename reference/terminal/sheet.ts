@@ -40,7 +40,7 @@ const SEPARATOR = '[,;\t]';
 export const tableKind = (headings: readonly (string | RegExp)[]): OutputKind => {
   const cells = headings.map((heading) =>
     typeof heading === 'string'
-      ? `"?${heading.replaceAll(/[^\w ]/g, '\\$&')}"?`
+      ? `"?${RegExp.escape(heading)}"?`
       : `"?${heading.source}"?(?:${SEPARATOR}"?${heading.source}"?)*`,
   );
   return textKind('a table with the same columns', new RegExp(`^${cells.join(SEPARATOR)}\n`));

@@ -21,7 +21,7 @@ const measure = async (folder: string): Promise<Figure[]> => {
   const cooperative = foundCooperative(MEMBERS, { trust: false });
   const payees = cooperative.members.slice(1);
   const home = await fill(cooperative, `${folder}/home`, ENTRIES);
-  const program = await wordsToRun('reference/main.ts');
+  const program = wordsToRun('reference/main.ts');
 
   const pay = async (name: string, month: string, due: number): Promise<Figure> => {
     const lines = Array.from(

@@ -21,7 +21,7 @@ const run = promisify(execFile);
 
 /** A fresh process that does one thing with the store and says what it took. */
 const inChild = async (what: 'node' | 'read', folder: string): Promise<Started> => {
-  const words = ['--expose-gc', ...(await wordsToRun('test/bench/start-child.ts')), what, folder];
+  const words = ['--expose-gc', ...wordsToRun('test/bench/start-child.ts'), what, folder];
   const { stdout } = await run(process.execPath, words);
   return JSON.parse(stdout) as Started;
 };

@@ -231,7 +231,7 @@ const merkleFigures = (): Figure[] => {
 
 /** A whole process, from its start to its end, beside one that has nothing to do but start. */
 const coldFigure = async (): Promise<Figure> => {
-  const program = await wordsToRun('reference/main.ts');
+  const program = wordsToRun('reference/main.ts');
   const launch = (words: readonly string[]): Promise<number> =>
     timedAsync(() => promisify(execFile)(process.execPath, [...program, ...words]));
   const [ours, idle]: [number[], number[]] = [[], []];

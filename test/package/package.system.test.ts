@@ -106,7 +106,6 @@ describe('the command of the package', () => {
   });
 
   it.each([
-    ['npm 10', 'murmuration-kit'],
     ['npm 11', "'murmuration-kit'"],
     ['a script', 'murmuration-kit node start'],
   ])('ends with %s, which started it', async (_, script) => {

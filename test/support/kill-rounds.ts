@@ -40,7 +40,7 @@ export interface KillReport {
   readonly problems: readonly string[];
 }
 
-const WRITER = await wordsToRun('test/support/writer.ts');
+const WRITER = wordsToRun('test/support/writer.ts');
 /** Payments that a writer has under way at a time: what a kill may leave unanswered. */
 const UNDER_WAY_MAX = 8;
 const TOPIC = 'ledger:hours';

@@ -10,7 +10,7 @@ import { pathToFileURL } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import type { NodeLayers } from '#contracts/layers.ts';
 import type { createNode } from '#reference/node/node.ts';
-import { ROOT, type built, type wordsToRun } from '#start/built.mjs';
+import { ROOT, type built } from '#start/built.mjs';
 import { unpack } from '#test/released/archive.ts';
 
 /** Where the archives are, a folder for each version. */
@@ -84,7 +84,7 @@ export const releasedFolder = (): string => {
 const releasedBuilder = () =>
   import(pathToFileURL(join(releasedFolder(), 'reference/start/built.mjs')).href) as Promise<{
     readonly built: typeof built;
-    readonly wordsToRun: typeof wordsToRun;
+    readonly wordsToRun: (file: string) => Promise<readonly string[]>;
   }>;
 
 /** All that these files of the released program export. The paths are those in its `reference/`, and not today's. */

@@ -115,7 +115,8 @@ export const showCase = async (
     return [...hanging(`${check.id} ${check.verb}  `, check.law), ...lines];
   });
   const isBare =
-    subject.folder !== undefined && hasBareTodo(diskFiles.readTextOrEmpty(join(subject.folder, ANSWERS)));
+    subject.folder !== undefined &&
+    hasBareTodo(diskFiles.readTextOrEmpty(join(subject.folder, ANSWERS)));
   context.say(
     ...parts,
     `     answer    ${subject.pathOf('answers.ts')}`,

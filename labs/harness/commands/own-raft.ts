@@ -50,7 +50,7 @@ export const loadRaft = async (servers: readonly string[]): Promise<() => RaftPr
   await stopBundler();
   Error.stackTraceLimit = 50;
   let running = '';
-  const watchdog = await startWatchdog(NODE, (what) =>
+  const watchdog = startWatchdog(NODE, (what) =>
     advised(`layer_failed: In your Raft, ${running}() ${what}. ${ADVICE}`),
   );
   const watch: Watch = {

@@ -20,8 +20,7 @@ const COMMENT = /^\s*(?:\/\/|\/?\*)/;
 
 const lineOf = (text: string, name: string): number | undefined => {
   const lines = text.split('\n').map((line) => (COMMENT.test(line) ? '' : line));
-  const escaped = name.replaceAll(/[^\w]/g, String.raw`\$&`);
-  for (const shape of shapesOf(escaped)) {
+  for (const shape of shapesOf(RegExp.escape(name))) {
     const index = lines.findIndex((line) => shape.test(line));
     if (index >= 0) return index + 1;
   }

@@ -13,7 +13,7 @@ import { report } from './trouble.ts';
 const [STDIN, STDOUT] = [0, 1];
 
 const run = async (): Promise<void> => {
-  const guard = await guardProcess(SWARM);
+  const guard = guardProcess(SWARM);
   const graft = JSON.parse(readFileSync(STDIN, 'utf8')) as Graft;
   const lab = findLab(graft.lab)!;
   const watch = createCounter().counting(lab.layer, guard);

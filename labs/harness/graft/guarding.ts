@@ -50,11 +50,11 @@ export const failed = (thrown: unknown): never => {
  * `lastWords` is for a process that a person has started. It formats the message for a failure of the current call in
  * advance, because a thread that hangs cannot do that.
  */
-export const startWatchdog = async (
+export const startWatchdog = (
   limits: ProcessLimits,
   lastWords?: (what: string) => string,
-): Promise<Omit<Watch, 'failed'>> => {
-  const words = await wordsToRun('labs/harness/graft/watchdog.ts');
+): Omit<Watch, 'failed'> => {
+  const words = wordsToRun('labs/harness/graft/watchdog.ts');
   const beats = new Int32Array(new SharedArrayBuffer(4 * Int32Array.BYTES_PER_ELEMENT));
   const workerData: Watched = { beats, limits, isChild: !lastWords };
   const worker = new Worker(words.at(-1)!, { workerData });
@@ -98,7 +98,7 @@ export const startWatchdog = async (
 };
 
 /** Guards this process from now on. Returns the hooks to call around each call of the learner's code. */
-export const guardProcess = (limits: ProcessLimits): Promise<Omit<Watch, 'failed'>> => {
+export const guardProcess = (limits: ProcessLimits): Omit<Watch, 'failed'> => {
   // All console output goes to standard error, because the parent process reads only that log.
   globalThis.console = new Console(process.stderr);
   Error.stackTraceLimit = 50;

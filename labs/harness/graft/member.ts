@@ -35,7 +35,7 @@ const graftedLayers = async (
   isCounted: boolean,
   tap: Tap | undefined,
 ): Promise<NodeLayers> => {
-  const guard: Watch = { ...(await guardProcess(NODE)), failed };
+  const guard: Watch = { ...guardProcess(NODE), failed };
   const counter = isCounted ? createCounter() : undefined;
   const layers = { ...referenceLayers };
   for (const graft of grafts) {

@@ -28,7 +28,7 @@ export const tellSwarm = async (
   { lab, bundle: { script, filename } }: Grafted,
   say: (line: string) => void,
 ): Promise<SwarmReport> => {
-  const words = await wordsToRun('labs/harness/graft/agents.ts');
+  const words = wordsToRun('labs/harness/graft/agents.ts');
   const flags = [`--max-old-space-size=${SWARM.heapMB}`];
   const child = spawn(process.execPath, [...flags, ...words], { stdio: 'pipe' });
   const endNow = (): void => void child.kill('SIGKILL');

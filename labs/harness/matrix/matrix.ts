@@ -226,9 +226,7 @@ const gradeJob = async (job: Job, child: SharedChild): Promise<MatrixRow> => {
     const results = await job.withTarget((target) => gradeSeeds(target, terms));
     const problems = new Map<string, string[]>();
     for (const result of results) {
-      for (const words of job.problemsOf(result)) {
-        problems.set(words, [...(problems.get(words) ?? []), result.seed]);
-      }
+      for (const words of job.problemsOf(result)) problems.getOrInsert(words, []).push(result.seed);
     }
     return { ...row, first: results[0]!, problems: gather(problems) };
   } catch (error) {

@@ -64,7 +64,7 @@ const load = async (
   const failed = (error: unknown): never => reports.threw(error, calls.at(-1) ?? returned);
   Error.stackTraceLimit = 50;
   process.on('uncaughtException', failed);
-  const watchdog = await startWatchdog(OWN_NODE, (what) => reports.lastWords(calls.at(-1)!, what));
+  const watchdog = startWatchdog(OWN_NODE, (what) => reports.lastWords(calls.at(-1)!, what));
   return grafts.map(({ lab, bundle: { script, filename } }) => {
     const functions = new Map<string, { readonly culprit: Culprit; readonly label: string }>();
     const watch: Watch = {

@@ -224,7 +224,7 @@ export const runMany = async (options: ManyOptions): Promise<number> => {
   };
   // The envelope keeps this list while it grows, so after a signal it has the runs that were finished.
   if (isEnvelopeOpen()) printJson(tally.lines);
-  const pool = await createPool(options.workers);
+  const pool = createPool(options.workers);
   let interrupt: () => void = () => {};
   const interrupted = new Promise<void>((resolve) => {
     interrupt = () => {

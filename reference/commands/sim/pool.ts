@@ -48,8 +48,8 @@ interface Waiting {
   readonly done: (outcome: TrialOutcome) => void;
 }
 
-const createForkedPool = async (workers: number): Promise<Pool> => {
-  const words = await wordsToRun('reference/commands/sim/worker.ts');
+const createForkedPool = (workers: number): Pool => {
+  const words = wordsToRun('reference/commands/sim/worker.ts');
   const [script, flags] = [words.at(-1)!, words.slice(0, -1)];
   const idle: ChildProcess[] = [];
   const all = new Set<ChildProcess>();
@@ -111,7 +111,7 @@ const createForkedPool = async (workers: number): Promise<Pool> => {
  * same process would not be called before the run ends. Rejects if the run threw an error.
  */
 export const runApart = async (trial: Trial): Promise<SimulationReport> => {
-  const pool = await createForkedPool(1);
+  const pool = createForkedPool(1);
   process.once('exit', () => pool.close());
   const outcome = await pool.run(trial);
   pool.close();
@@ -119,5 +119,5 @@ export const runApart = async (trial: Trial): Promise<SimulationReport> => {
   return outcome.report;
 };
 
-export const createPool = async (workers: number): Promise<Pool> =>
+export const createPool = (workers: number): Pool =>
   workers === 1 ? createLocalPool() : createForkedPool(workers);

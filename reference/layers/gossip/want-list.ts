@@ -104,10 +104,9 @@ export const createWantList = (retryMs: number): WantList => {
           if (awaited) abandoned.push(id);
           continue;
         }
-        const ids = idsByPeer.get(peer) ?? [];
+        const ids = idsByPeer.getOrInsert(peer, []);
         // The ids that do not fit into this request go into the next one.
         if (ids.length >= BATCH_MAX) continue;
-        idsByPeer.set(peer, ids);
         ids.push(id);
         want.asked.add(peer);
         want.round.add(peer);

@@ -68,7 +68,7 @@ describe('a store with the functions of a learner', () => {
 });
 
 it('keeps a saved state when a process is killed at any call of the next save', async () => {
-  const program = await wordsToRun('test/labs/lab-10-snapshot/saver.ts');
+  const program = wordsToRun('test/labs/lab-10-snapshot/saver.ts');
   await storeOf().save(stateOf(1));
   const calls: (string | undefined)[] = [];
   for (let count = 1; count <= 5; count++) {

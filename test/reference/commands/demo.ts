@@ -14,9 +14,8 @@ interface Demo extends Started {
   interrupt(): void;
 }
 
-/** What Node and its loader keep for themselves: translated sources, and from Node 22 on compiled ones of npm. */
-const isLoader = (name: string): boolean =>
-  name.startsWith('tsx-') || name === 'node-compile-cache';
+/** What npm keeps for itself. */
+const isOfNpm = (name: string): boolean => name === 'node-compile-cache';
 
 /** The command that starts the demo without npm, which answers a signal in its own way. */
 export const DIRECT = [process.execPath, ...MAIN, 'demo'] as const;
@@ -28,7 +27,7 @@ const IS_UNIX = process.platform !== 'win32';
 export const play = ([program, ...first]: readonly string[], ...words: string[]): Demo => {
   const directory = temporary();
   // The loader keeps what it has translated; in an empty directory every process would do it again.
-  for (const name of IS_UNIX ? readdirSync(tmpdir()).filter(isLoader) : []) {
+  for (const name of IS_UNIX ? readdirSync(tmpdir()).filter(isOfNpm) : []) {
     symlinkSync(join(tmpdir(), name), join(directory, name));
   }
   const started = launch(program!, [...first, ...words], {
@@ -45,7 +44,7 @@ export const play = ([program, ...first]: readonly string[], ...words: string[])
   };
   return {
     ...started,
-    files: () => readdirSync(directory).filter((name) => !isLoader(name)),
+    files: () => readdirSync(directory).filter((name) => !isOfNpm(name)),
     alive: () => tell(0),
     interrupt: () => void tell('SIGINT'),
   };

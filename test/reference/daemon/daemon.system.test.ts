@@ -126,7 +126,7 @@ describe('a supervised daemon', () => {
 
   it('F23: once stopped it holds no socket, no timer and no file', async () => {
     const home = await newHome();
-    const words = [...(await wordsToRun('test/reference/daemon/daemon-child.ts')), home.directory];
+    const words = [...wordsToRun('test/reference/daemon/daemon-child.ts'), home.directory];
     const ran = await within('the child', launch(process.execPath, words).ended);
     expect([ran.code, ran.err]).toEqual([0, '']);
     const { before, during, after, overdue } = JSON.parse(ran.out) as {

@@ -21,7 +21,7 @@ import { snapshot } from '#test/support/snapshots.ts';
 
 afterAll(cleanUp);
 
-const HELPER = await wordsToRun('test/support/restart-helper.ts');
+const HELPER = wordsToRun('test/support/restart-helper.ts');
 
 const expectedOf = (cluster: Cluster, topic: Topic) => ({
   topic,

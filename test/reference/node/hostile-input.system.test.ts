@@ -25,7 +25,7 @@ describe('F15: keys that mean something to JavaScript', () => {
 
   it('does the same where touching __proto__ by name is an error', async () => {
     // A whole cluster does so in ../sim/mixtures.system.test.ts.
-    const words = ['--disable-proto=throw', ...(await wordsToRun('test/support/hostile-child.ts'))];
+    const words = ['--disable-proto=throw', ...wordsToRun('test/support/hostile-child.ts')];
     const said = execFileSync(process.execPath, words, { encoding: 'utf8' });
     expect(JSON.parse(said)).toEqual(hostileReadings());
   });

@@ -8,7 +8,7 @@ import { seedFrom } from '#test/support/seed.ts';
 import { itSampled } from '#test/support/variants.ts';
 
 const seed = seedFrom('SIM_SEED');
-const pool = await createPool(1);
+const pool = createPool(1);
 
 const trialOf = (name: string, more: Partial<Trial>): Trial => ({
   seed: `${seed}-${name}`,

@@ -16,11 +16,10 @@ it('ends by itself, as after a signal, where the channel closed during the start
   const ann = await createActor({ name: 'ann', directory, program: NODE_ALONE, heard() {} });
   await foundTogether([ann], 'alone');
   const { file, words } = NODE_ALONE;
-  const child = spawn(
-    process.execPath,
-    [...(await wordsToRun(file)), ...words, 'data', directory],
-    { stdio: ['ignore', 'pipe', 'pipe', 'ipc'], env: environment() },
-  );
+  const child = spawn(process.execPath, [...wordsToRun(file), ...words, 'data', directory], {
+    stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
+    env: environment(),
+  });
   const giveUp = setTimeout(() => child.kill('SIGKILL'), DEADLINE_MS);
   let said = '';
   child.stderr!.on('data', (chunk: Buffer) => (said += chunk.toString()));

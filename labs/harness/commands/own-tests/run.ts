@@ -28,7 +28,7 @@ export const runTests = async (
   { places, paint }: CommandContext,
   signal?: AbortSignal,
 ): Promise<TestRun> => {
-  const words = [...(await wordsToRun(CHILD)), `--dir=${folder}`];
+  const words = [...wordsToRun(CHILD), `--dir=${folder}`];
   const child = spawn(process.execPath, words, {
     // Vitest prints paths relative to this folder.
     cwd: places.here,

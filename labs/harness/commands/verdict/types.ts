@@ -98,7 +98,7 @@ const startCompiler = async (
   isInBackground: boolean,
 ): Promise<Compiler> => {
   // The compiler process needs no source maps, because nobody reads its stack traces.
-  const program = (await wordsToRun(CHILD)).filter((word) => word !== '--enable-source-maps');
+  const program = wordsToRun(CHILD).filter((word) => word !== '--enable-source-maps');
   const codeFiles = files.filter((file) => file !== ANSWERS);
   const child = spawn(process.execPath, [...program, folder, ...codeFiles], {
     stdio: ['pipe', 'pipe', 'ignore'],

@@ -73,8 +73,7 @@ export const runCommand = async (
     keys: () => ['Esc stops it'],
     press: (key) => (key === 'escape' || key === 'q' ? stop() : undefined),
   });
-  const program = await wordsToRun(KIT_COMMAND);
-  if (stopped.signal.aborted) return [];
+  const program = wordsToRun(KIT_COMMAND);
   const child = spawn(process.execPath, [...program, name, ...words], {
     env: { ...process.env, COLUMNS: String(COLUMNS_MAX), [WATCHED_LAB]: lab.name },
     stdio: ['ignore', 'pipe', 'pipe'],

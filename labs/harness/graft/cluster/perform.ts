@@ -38,7 +38,7 @@ export const playCluster = async (
   say: Say,
 ): Promise<Ending | void> => {
   const transport = await chooseTransport(printLine);
-  const words = await wordsToRun('labs/harness/graft/cluster/server.ts');
+  const words = wordsToRun('labs/harness/graft/cluster/server.ts');
   const controller = new AbortController();
   const interrupt = (): void => controller.abort();
   for (const signal of SIGNALS) process.on(signal, interrupt);

@@ -29,7 +29,7 @@ const BATCH_MS = 5;
 const report = (message: Report): void => void process.send!(message, () => {});
 
 const programOf = async (graft: Graft): Promise<Program> => {
-  const watch: Watch = { ...(await guardProcess(NODE)), failed };
+  const watch: Watch = { ...guardProcess(NODE), failed };
   const parts = watched(watch, 'create', () => partsOf(graft, watch));
   const raft = parts['raft']!['create'] as CreateRaft;
   const service = parts['service']!['create'] as CreateService;

@@ -65,8 +65,7 @@ const quorums = (
   const complete = new Map<string, Ballot>();
   for (const ballot of ballots) {
     const group = groupOf(ballot);
-    const stewards = (signers.get(group) ?? new Set<Did>()).add(ballot.steward);
-    signers.set(group, stewards);
+    const stewards = signers.getOrInsert(group, new Set()).add(ballot.steward);
     if (stewards.size === quorum) complete.set(group, ballot);
   }
   return latestFirst([...complete.values()]);

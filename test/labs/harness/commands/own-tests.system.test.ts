@@ -26,7 +26,7 @@ it('has examples that each solution passes, and each stub fails', async () => {
     expected[join('stub', name, EXAMPLE_TEST)] = 'failed';
     expected[join('solution', name, EXAMPLE_TEST)] = 'passed';
   }
-  const program = await wordsToRun('labs/harness/commands/own-tests/child.ts');
+  const program = wordsToRun('labs/harness/commands/own-tests/child.ts');
   // One thread for all files saves most of the time.
   const words = [...program, '--no-isolate', '--reporter=json', '--outputFile=report.json'];
   await within('vitest', launch(process.execPath, words, { cwd: home }).ended);

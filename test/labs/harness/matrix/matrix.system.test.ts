@@ -12,7 +12,7 @@ import { wordsToRun } from '#start/built.mjs';
 import { textOf } from '#test/support/text.ts';
 import { describeMatrix, TERMS } from '#test/labs/matrix.ts';
 
-const PROGRAM = await wordsToRun('labs/harness/matrix/main.ts');
+const PROGRAM = wordsToRun('labs/harness/matrix/main.ts');
 
 const fields = await Promise.all(
   allLabs().map(async (lab) => {

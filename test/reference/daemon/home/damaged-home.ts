@@ -31,7 +31,7 @@ export const changeBytes = async (ending: string, countMax: number) => {
   const { home, backup, fileIn } = await paidHome();
   const { name, bytes } = fileIn(ending);
   expect(bytes).toBeGreaterThan(500);
-  const spoiler = await wordsToRun('test/support/spoiler.ts');
+  const spoiler = wordsToRun('test/support/spoiler.ts');
   const step = Math.max(1, Math.ceil(bytes / countMax));
   const wrong: string[] = [];
   let next = step >> 1;

@@ -60,7 +60,7 @@ describe.skipIf(process.platform === 'win32')('an export', () => {
     const file = join(mkFolder('full'), 'lines');
     writeFileSync(file, OLDER);
     // The command is built first, because it could not write into .state under the limit below.
-    await wordsToRun('reference/main.ts');
+    wordsToRun('reference/main.ts');
     const words = [...MAIN, 'node', 'export', file, 'data', home].map((word) => `'${word}'`);
     // A file is limited to one kilobyte, and the four records take about three.
     const limited = `ulimit -f 2; exec '${process.execPath}' ${words.join(' ')}`;

@@ -23,7 +23,7 @@ const absentAvahi = whyNoCable('dbus-daemon', 'avahi-daemon', 'avahi-browse', 'a
 for (const reason of new Set([absent, absentAvahi]))
   if (reason !== undefined) process.stdout.write(`between two machines, skipped: ${reason}\n`);
 
-const MDNS = await wordsToRun('test/reference/host/mdns/mdns-child.ts');
+const MDNS = wordsToRun('test/reference/host/mdns/mdns-child.ts');
 
 /** Everything that a program says until it fits. */
 const said = async (program: Started, pattern: RegExp): Promise<RegExpExecArray> =>

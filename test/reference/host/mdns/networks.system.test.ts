@@ -13,7 +13,7 @@ import { twoHomes } from '#test/support/two-homes.ts';
 const absent = whyNoCable();
 if (absent !== undefined) process.stdout.write(`computers among networks, skipped: ${absent}\n`);
 
-const MDNS = await wordsToRun('test/reference/host/mdns/mdns-child.ts');
+const MDNS = wordsToRun('test/reference/host/mdns/mdns-child.ts');
 
 /** The next thing of this kind that a program says after `from` characters. */
 const says = async (program: Started, pattern: RegExp, from = 0): Promise<RegExpExecArray> =>

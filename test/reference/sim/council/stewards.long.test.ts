@@ -23,7 +23,7 @@ const trialOf = (index: number): Trial => ({
 });
 
 it(`${RUNS} councils are safe and live (SIM_SEED=${seed})`, { timeout: TIMEOUT_MS }, async () => {
-  const pool = await createPool(Math.max(2, availableParallelism()));
+  const pool = createPool(Math.max(2, availableParallelism()));
   const trials = Array.from({ length: RUNS }, (_, index) => trialOf(index + 1));
   const outcomes = await Promise.all(trials.map((trial) => pool.run(trial)));
   pool.close();

@@ -97,7 +97,7 @@ const nativeClient = () => {
   return client;
 };
 
-const CHILD = await wordsToRun('test/reference/host/transport/quic/quic-child.ts');
+const CHILD = wordsToRun('test/reference/host/transport/quic/quic-child.ts');
 
 interface Child {
   readonly process: ChildProcess;

@@ -36,7 +36,7 @@ afterAll(cleanUp);
 
 const DAY_MS = 86_400_000;
 
-const CHILD = await wordsToRun('test/reference/host/transport/webtransport/webtransport-child.ts');
+const CHILD = wordsToRun('test/reference/host/transport/webtransport/webtransport-child.ts');
 
 interface Child {
   readonly process: ChildProcess;
