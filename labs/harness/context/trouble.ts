@@ -41,8 +41,15 @@ const keepReport = (places: Places, typed: readonly string[], error: unknown) =>
   }
 };
 
+/** The errors of Node.js for TypeScript that a bundler accepts, and type stripping does not. */
+const NOT_STRIPPED =
+  /strip-only mode$|does not provide an export named|^Cannot find module .*\.ts$/;
+
 const defectSentence = (places: Places, typed: readonly string[], error: unknown): string => {
   const [message = ''] = printable(messageOf(error).split('\n')[0]!).split('\n');
+  if (NOT_STRIPPED.test(message)) {
+    return `a source file does not load: ${message}. To find the line, type: npm run typecheck`;
+  }
   const report = keepReport(places, typed, error);
   const what = report === undefined ? 'this line and what you typed' : report;
   return `a defect of the kit: ${message}; please report ${what}`;

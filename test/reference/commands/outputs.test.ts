@@ -11,7 +11,7 @@ it('no other source file writes files, except where the kit chooses folder and n
     // The data directory. A backup calls the guard, and then writes a stream.
     /^reference\/daemon\/(backup\/(backup|restore)|components|transports|home\/(home|key-and-genesis|start-file))\.ts$/,
     // Temporary folders, and `.state/`.
-    /^reference\/commands\/local-cluster\.ts$/,
+    /^reference\/(commands\/local-cluster|host\/(state-folder|try-writing))\.ts$/,
     /^labs\/harness\/(class\/cohort\/unpack|class\/submissions\/(clone|take-files)|commands\/diff|graft\/(graft|cluster\/server)|matrix\/subjects|play\/opening)\.ts$/,
     /^labs\/(harness\/(book\/book|context\/(state|trouble))|lab-10-snapshot\/killing)\.ts$/,
     // A folder that is named by the hash of its files.

@@ -1,5 +1,6 @@
 /** The map and the doctor, what the kit says about defects of its own, and whose layers are whose. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
@@ -305,6 +306,17 @@ describe('trouble', () => {
     const report = readFileSync(join(context.places.state, 'defect.txt'), 'utf8');
     expect(report).toMatch(/^npm run lab 07\nNode \d+\.\d+\.\d+\nError: x is undefined\n/);
     expect(report).toMatch(/\n at \.\/labs\/x\.ts:1\n at \.\/labs\/y\.ts:2\n$/);
+  });
+
+  it.each([
+    'enum Colour { red }',
+    "import { ReadableOptions } from 'node:stream';",
+    "import './hints';",
+  ])('of a lab with %s leads to the type checker', async (text) => {
+    const file = join(context.places.root, 'checkpoint.ts');
+    writeFileSync(file, `${text}\nexport {};`);
+    const error = await Promise.try(createRequire(file), file).catch((thrown: unknown) => thrown);
+    expect(errorOutputOf(error, context.places, []).err.join(' ')).toMatch(/npm run typecheck$/);
   });
 
   it('of the person is one sentence, and leaves no file', () => {
