@@ -9,9 +9,10 @@ import type { ChurnOptions } from '#reference/sim/nemesis/churn.ts';
 import { giveReason, isEnvelopeOpen, printJson } from '../../terminal/envelope.ts';
 import { EXIT } from '../../terminal/exit.ts';
 import { commandsHere } from '../../terminal/commands-here.ts';
-import { caughtText, giveReasonOf, jsonOf, NOTHING_TRIED, printRun, seconds } from './print.ts';
+import { caughtText, giveReasonOf, jsonOf, printRun, seconds } from './print.ts';
 import { createPool, type TrialOutcome, type Pool } from './pool.ts';
 import { replayCommand, shrinkTrial, succeeded, type Trial } from './trial.ts';
+import { NOTHING_TRIED } from './words.ts';
 
 export interface ManyOptions extends ChurnOptions, Pick<Trial, 'stewards' | 'scenario'> {
   readonly runs: number;

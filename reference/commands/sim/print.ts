@@ -9,6 +9,7 @@ import { giveReason } from '../../terminal/envelope.ts';
 import { printLine } from '../../terminal/print.ts';
 import { commandsHere } from '../../terminal/commands-here.ts';
 import { canaryOf, planOfTrial, replayCommand, succeeded, type Trial } from './trial.ts';
+import { NEVER_AGREED, NOTHING_TRIED } from './words.ts';
 
 export const seconds = (milliseconds: number): string => `${(milliseconds / 1_000).toFixed(1)} s`;
 
@@ -61,12 +62,6 @@ const WORDS = { held: 'held', broken: 'BROKEN', stalled: 'STALLED', unknown: 'UN
 /** What to do about a planted fault that was not caught. */
 export const MISSED_HINT =
   'Not every seed shows every fault. "npm run sim many 1" finds a seed that catches the canary.';
-
-/** The verdict `unknown` in words. */
-export const NOTHING_TRIED = 'nothing was tested: no payment reached every node';
-
-/** The verdict `stalled` in words. */
-export const NEVER_AGREED = 'no law was broken, but the nodes never agreed';
 
 /** Prints a run: its verdict, the figures, what was broken and how to see it again. */
 export const printRun = (report: SimulationReport, trial: Trial, tookMs: number): void => {

@@ -112,3 +112,8 @@ export const historySpec: OptionSpec = {
   html: { summary: 'draws the operations on a page, and opens it in the browser' },
   to: optionSpec['to']!,
 };
+
+/** The verdict `unknown` in words. */
+export const NOTHING_TRIED = 'nothing was tested: no payment reached every node';
+/** The verdict `stalled` in words. */
+export const NEVER_AGREED = 'no law was broken, but the nodes never agreed';

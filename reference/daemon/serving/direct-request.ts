@@ -3,8 +3,11 @@
  * and the agents of node:http may send a request, with its bearer token, to the proxy that the environment names.
  * `fetch` also refuses some ports.
  */
-import { request, type IncomingMessage } from 'node:http';
+import type { IncomingMessage } from 'node:http';
 import { connect } from 'node:net';
+
+// An `import` of this module would also load all of `fetch` and `WebSocket`, which takes 30 ms at each start.
+const http = process.getBuiltinModule('node:http');
 
 export interface DirectRequest {
   readonly method?: 'GET' | 'POST';
@@ -22,7 +25,8 @@ export const requestDirectly = (
   new Promise((resolve, reject) => {
     const { hostname, port } = new URL(`tcp://${address}`);
     const createConnection = () => connect(Number(port), hostname);
-    request(`http://${address}${path}`, { ...options, createConnection })
+    http
+      .request(`http://${address}${path}`, { ...options, createConnection })
       .on('response', resolve)
       .on('error', reject)
       .end(body);

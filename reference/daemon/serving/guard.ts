@@ -5,11 +5,14 @@
  * the Host header (after DNS rebinding, it has the attacker's name), the Origin header (in which a browser names the
  * calling site) and the bearer token. The token is no cookie, so a browser sends it only if a script adds it.
  */
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { timingSafeEqual } from 'node:crypto';
 import type { ZodType } from 'zod';
 import { messageOf } from '#contracts/faults.ts';
+
+// `direct-request.ts` says why this is no `import`.
+const { createServer } = process.getBuiltinModule('node:http');
 
 /** The most connections at one time. It leaves room for requests beside the streams of events. */
 const CONNECTIONS_MAX = 64;

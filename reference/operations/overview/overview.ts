@@ -34,9 +34,10 @@ const WARNINGS_MAX = 20;
 export const LOST_MS = 600_000;
 const CLOCK_AUTHORS_MAX = 7;
 
-const collator = new Intl.Collator('en', { numeric: true });
+/** It is made at its first use, because that takes 10 ms, and every command loads this file. */
+let collator: Intl.Collator | undefined;
 const byName = (left: { readonly name: string }, right: { readonly name: string }): number =>
-  collator.compare(left.name, right.name);
+  (collator ??= new Intl.Collator('en', { numeric: true })).compare(left.name, right.name);
 
 interface Account {
   readonly name: string;

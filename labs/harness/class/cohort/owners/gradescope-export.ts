@@ -1,7 +1,6 @@
 /** Reads the metadata file in Gradescope's download of a class, which says who handed in each folder. */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { parse } from 'yaml';
 import * as z from 'zod';
 import { Fault, messageOf } from '#contracts/faults.ts';
 import { readNamedText } from '#reference/terminal/read-input.ts';
@@ -56,6 +55,7 @@ export const readGradescope = async (
   if (!existsSync(file)) return new Map();
   try {
     const text = (await readNamedText(file, BYTES_MAX)).toString();
+    const { parse } = await import('yaml');
     const entries = Object.entries(metadata.parse(parse(text)));
     return new Map(entries.map(([name, entry]) => [name, readEntry(entry)]));
   } catch (error) {
