@@ -86,8 +86,6 @@ export const bundle = () =>
   build({
     ...options,
     packages: 'external',
-    // A module that is loaded by `import()` becomes a file next to the script.
-    splitting: true,
     // With source maps, an error names the file and line of the source.
     sourcemap: 'linked',
     sourcesContent: false,

@@ -10,6 +10,7 @@ import { createHash, randomUUID } from 'node:crypto';
 import {
   lstatSync,
   mkdirSync,
+  readdirSync,
   readFileSync,
   realpathSync,
   statSync,
@@ -83,6 +84,8 @@ export const cacheCompiledCode = (folder) => {
   if (!enable(folder)) enable(fallbackFolder(ROOT));
 };
 
+const SCRIPT = 'program.mjs';
+
 /** Files that decide how the others are built. */
 const ALWAYS = ['package.json', 'package-lock.json', 'reference/start/bundle.mjs'];
 
@@ -131,13 +134,47 @@ const isCurrent = (script, toRoot) => {
 };
 
 /**
+ * Writes a file by an atomic rename, because another process may be reading it.
+ *
+ * @param {string} file
+ * @param {string} text
+ */
+const replaceFile = (file, text) => {
+  const fresh = `${file}.${randomUUID()}.tmp`;
+  try {
+    writeFileSync(fresh, text);
+    renameSync(fresh, file);
+  } finally {
+    removeFile(fresh);
+  }
+};
+
+/** A file that was written up to this long before a build may belong to the build of another process. */
+const CONCURRENT_MS = 60_000;
+
+/**
+ * Removes what earlier builds have left in a folder.
+ *
+ * @param {string} folder
+ * @param {ReadonlyMap<string, string>} outputs of this build, by file name
+ * @param {number} startedMs
+ */
+const removeLeftovers = (folder, outputs, startedMs) => {
+  for (const name of readdirSync(folder).filter((each) => !outputs.has(each))) {
+    const file = path.join(folder, name);
+    const writtenMs = statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+    if (writtenMs < startedMs - CONCURRENT_MS) removeFile(file);
+  }
+};
+
+/**
  * @param {string} contents a module that starts the program
  * @param {string} outdir the folder of the script
  */
 const builtIn = async (contents, outdir) => {
   // The folder is made first, so that an unwritable location is noticed before the work is done.
   mkdirSync(outdir, { recursive: true });
-  const script = path.join(outdir, 'program.mjs');
+  const script = path.join(outdir, SCRIPT);
   // Node.js gives a script its real path.
   const toRoot = path.relative(realpathSync(outdir), ROOT);
   if (isCurrent(script, toRoot)) return script;
@@ -146,19 +183,18 @@ const builtIn = async (contents, outdir) => {
   const { outputFiles, metafile } = await loadEsbuild().build({
     ...scriptOptions(outdir, toRoot),
     stdin: { contents, resolveDir: ROOT, sourcefile: '<program>', loader: 'ts' },
+    entryNames: path.parse(SCRIPT).name,
   });
   const sources = [...ALWAYS, ...Object.keys(metafile.inputs)].filter(
     (file) => file !== '<program>',
   );
   const files = Object.fromEntries(sources.map((file) => [file, signatureSince(file, startedMs)]));
-  // Another process may be reading the script, so it is replaced by an atomic rename.
-  const fresh = path.join(outdir, `${randomUUID()}.tmp`);
-  try {
-    writeFileSync(fresh, `//${JSON.stringify({ toRoot, files })}\n${outputFiles[0]?.text}`);
-    renameSync(fresh, script);
-  } finally {
-    removeFile(fresh);
-  }
+  const outputs = new Map(outputFiles.map(({ path: file, text }) => [path.basename(file), text]));
+  // The other files have the hash of their content in their names. So the script comes last, and switches to them.
+  for (const [name, text] of outputs)
+    if (name !== SCRIPT) replaceFile(path.join(outdir, name), text);
+  replaceFile(script, `//${JSON.stringify({ toRoot, files })}\n${outputs.get(SCRIPT)}`);
+  removeLeftovers(outdir, outputs, startedMs);
   return script;
 };
 

@@ -15,6 +15,16 @@ export const ROOT = path.resolve(fileURLToPath(new URL('../..', import.meta.url)
 export const programOf = (/** @type {string} */ file) =>
   file.replace(/\.ts$/, '').replaceAll(/[^\w-]+/g, '.');
 
+/** The packages of a real node that have native code, or need files beside them. The stories of grafts lead to them. */
+const EXTERNAL = [
+  '@chainsafe/*',
+  '@fails-components/webtransport',
+  '@opentelemetry/*',
+  'classic-level',
+  'esbuild',
+  'open',
+];
+
 /**
  * Keeps a bundled module's URL pointing at its source file, by replacing it with a call of `$place` from the banner.
  *
@@ -47,7 +57,7 @@ const $place = (file) => $url($resolve(import.meta.dirname, ${JSON.stringify(toR
 const require = $create($place('package.json'));`;
 
 /**
- * The options of esbuild for every script.
+ * The options of esbuild for every script. A module that is loaded by `import()` becomes a file next to the script.
  *
  * @param {string} outdir the folder of the scripts
  * @param {string} toRoot the relative path from there to the root
@@ -58,6 +68,7 @@ export const scriptOptions = (outdir, toRoot) =>
     outdir,
     outExtension: { '.js': '.mjs' },
     bundle: true,
+    splitting: true,
     write: false,
     metafile: true,
     format: 'esm',
@@ -66,6 +77,7 @@ export const scriptOptions = (outdir, toRoot) =>
     charset: 'utf8',
     legalComments: 'none',
     logLevel: 'silent',
+    external: EXTERNAL,
     // V8 builds the tables of a regular expression with the flag `v` when it parses the literal. A call of `new RegExp`
     // delays that work until it runs.
     supported: { 'regexp-set-notation': false },

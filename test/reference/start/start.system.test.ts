@@ -63,6 +63,17 @@ describe('a script', () => {
     expect(readdirSync(dirname(script))).toEqual(['program.mjs']);
   });
 
+  it('loses the parts of an earlier build', async () => {
+    const [part, folder] = [sourceWith('console.log(1);'), temporary()];
+    const source = sourceWith(`await import(${JSON.stringify(part)});`);
+    const place = dirname(await build(source, folder));
+    const names = readdirSync(place);
+    for (const name of names) utimesSync(join(place, name), 1, 1);
+    sourceWith('console.log(2);', part, 2);
+    expect((await run(await build(source, folder))).out).toBe('2\n');
+    expect([names.length, readdirSync(place).length]).toEqual([2, 2]);
+  });
+
   it('is built anew if its way to the project has changed', async () => {
     const [source, folder] = [sourceWith('console.log(1);'), temporary()];
     const script = await build(source, folder);

@@ -19,5 +19,6 @@ export const setup = (project: TestProject) => {
   // Tests start many programs without the launcher, which would turn the compile cache on.
   process.env['NODE_COMPILE_CACHE'] = join(folder, 'compiled');
   project.provide('isRenewing', project.globalConfig.snapshotOptions.updateSnapshot === 'all');
-  return () => rmSync(folder, { recursive: true, force: true });
+  // A worker that exits may still be writing its compile cache.
+  return () => rmSync(folder, { recursive: true, force: true, maxRetries: 10 });
 };
