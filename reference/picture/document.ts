@@ -21,8 +21,8 @@ export interface PageBundle {
 }
 
 /**
- * The oldest browsers that the kit supports, as targets of esbuild. They are the first that have the built-ins of ES2026,
- * against which the types of the pages and of the workbench are checked. Safari lacks only `Error.isError`.
+ * The oldest browsers that the kit supports, as targets of esbuild. They are the first that have the built-ins of
+ * ES2026, against which the types of the pages and of the workbench are checked. Safari lacks only `Error.isError`.
  */
 export const BROWSERS: string[] = ['chrome147', 'firefox147', 'safari26.4'];
 

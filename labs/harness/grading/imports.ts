@@ -6,6 +6,7 @@
 import path from 'node:path';
 import type { Loader, Metafile, OnResolveArgs, PartialMessage, Plugin } from 'esbuild';
 import { messageOf } from '#contracts/faults.ts';
+import { NOT_UTF8 } from '#reference/host/text-encoding.ts';
 import type { HostFiles } from './host.ts';
 import { candidatesOf, type ImportTarget, labFileOf, targetOf } from './import-paths.ts';
 import { findExact, findSpelled } from './spelling.ts';
@@ -148,11 +149,16 @@ export const createImports = (
     build.onLoad({ filter: TEXT_FILES }, async ({ path: file }) => {
       if (!isUnderTest(subject, file)) return undefined;
       const name = nameIn(subject, file);
+      const unreadable = (text: string) => ({
+        errors: [{ text, location: { file: name, line: 1 } }],
+      });
       const text = await files.readText(file).catch((error: unknown) => {
         if (name !== ANSWERS) throw error;
-        return { errors: [{ text: messageOf(error), location: { file: name, line: 1 } }] };
+        return unreadable(messageOf(error));
       });
       if (typeof text !== 'string') return text;
+      // UTF-16 without a byte-order mark would give a puzzling syntax error.
+      if (text.slice(0, 2).includes('\0')) return unreadable(NOT_UTF8);
       const edits = subject.edits.filter((edit) => edit.file === name);
       const edited = apply(text, edits, (words) => reading.complaints.push(words));
       reading.texts.set(name, edited);

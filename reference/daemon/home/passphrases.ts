@@ -40,9 +40,19 @@ export const passphrases = async (home?: Home): Promise<readonly string[]> => {
   return [...new Set(await ofEnvironment())];
 };
 
+/** Whether a passphrase comes from a file in another encoding: it has a replacement character, or a zero of UTF-16. */
+const isMisread = (secret = ''): boolean => secret.includes('\uFFFD') || secret.includes('\0');
+
+/** Refuses a misread passphrase for a new seal, because nobody could type it. */
+const forSealing = (secret: string | undefined): string | undefined => {
+  if (isMisread(secret))
+    throw new Fault('usage', `the new passphrase cannot be read, because ${NOT_UTF8}`);
+  return secret;
+};
+
 /** The first result of `passphrases`. It seals a new key. */
 export const passphrase = async (home?: Home): Promise<string | undefined> =>
-  (await passphrases(home))[0];
+  forSealing((await passphrases(home))[0]);
 
 /**
  * The new passphrase that the environment gives. For a plain key, the usual variables may give it, as they do for
@@ -53,11 +63,7 @@ export const nextPassphrase = async (wasSealed: boolean): Promise<string | undef
     process.env['MURMURATION_NEW_PASSPHRASE'],
     process.env['MURMURATION_NEW_PASSPHRASE_FILE'],
   );
-  const secret = (given.length > 0 || wasSealed ? given : await ofEnvironment()).at(-1);
-  if (secret?.includes('\uFFFD') || secret?.includes('\0')) {
-    throw new Fault('usage', `the new passphrase cannot be read, because ${NOT_UTF8}`);
-  }
-  return secret;
+  return forSealing((given.length > 0 || wasSealed ? given : await ofEnvironment()).at(-1));
 };
 
 /** Asks twice, because a typing mistake would lock the key permanently. Returns undefined without a terminal. */
@@ -95,7 +101,8 @@ export const readSeed = async (
   return readKeyFile(path, options).catch((error: unknown) => {
     const isWrong = error instanceof Fault && error.code === 'passphrase_wrong';
     if (isWrong && others.length > 0) return readSeed(path, others);
-    throw error;
+    if (!isWrong || !isMisread(secret)) throw error;
+    throw new Fault(error.code, `the passphrase does not open ${path}, and ${NOT_UTF8}`);
   });
 };
 

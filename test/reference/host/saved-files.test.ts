@@ -86,8 +86,20 @@ it.each(['latin1', 'utf16le'] as const)(
     writeFileSync(at('new passphrase'), 'Zoë', encoding);
     vi.stubEnv('MURMURATION_NEW_PASSPHRASE_FILE', at('new passphrase'));
     await expect(nextPassphrase(true)).rejects.toThrow('not in UTF-8: save the file again');
+    vi.stubEnv('MURMURATION_PASSPHRASE_FILE', at('new passphrase'));
+    const { err } = await inProcess('init', 'data', at(`new ${encoding}`));
+    expect(err).toContain('not in UTF-8: save the file again');
   },
 );
+
+it('a passphrase in Latin-1 that does not open its key is named as the cause', async () => {
+  mkdirSync(at('chloe'));
+  await createKeyFile(at('chloe/key.json'), { passphrase: 'Chloë', cost: 2 });
+  writeFileSync(at('passphrase'), 'Chloë', 'latin1');
+  vi.stubEnv('MURMURATION_PASSPHRASE_FILE', at('passphrase'));
+  const { err } = await inProcess('init', 'data', at('chloe'));
+  expect(err).toMatch(/^passphrase_wrong: .*not in UTF-8/s);
+});
 
 const MEMBERS = 'name,did\nZoë,did:key:x\n';
 

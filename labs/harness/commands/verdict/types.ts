@@ -175,8 +175,8 @@ const LINES_MAX = 2;
 export const TYPE_ROWS = 2;
 
 /**
- * Formats a type error with its location, or the reason why types were not checked. If too few rows are free, the folder
- * is left out.
+ * Formats a type error with its location, or the reason why types were not checked. If too few rows are free, the
+ * folder is left out.
  */
 export const typeLines = (
   problem: TypeFinding,

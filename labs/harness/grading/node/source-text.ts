@@ -1,4 +1,4 @@
-/** Decodes a source file, whichever encoding and line endings the editor used. */
+/** Decodes a source file, with the byte-order mark and the line endings that the editor used. */
 import { createReadStream } from 'node:fs';
 import { gunzipped } from '#reference/host/plain-text.ts';
 import { decodeText } from '#reference/host/text-encoding.ts';

@@ -168,6 +168,14 @@ describe('files', () => {
     expect(result).toMatchObject({ points: 8 });
   });
 
+  it('in UTF-16 without a mark is refused with that cause', async () => {
+    const folder = makeFolder();
+    writeFileSync(path.join(folder, 'sum.ts'), RIGHT['sum.ts'], 'utf16le');
+    writeFileSync(path.join(folder, 'words.ts'), RIGHT['words.ts']);
+    const { problem } = await grade({ ...targetOf(folder), ...TERMS });
+    expect(problem?.reason).toMatch(/sum\.ts.*not in UTF-8/);
+  });
+
   it('that are empty', async () => {
     const result = await gradeFiles({ 'sum.ts': '' });
     expect(result.problem).toBeUndefined();
