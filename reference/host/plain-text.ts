@@ -37,8 +37,9 @@ export async function* plainText(input: AsyncIterable<Buffer>): AsyncGenerator<B
   const [head, whole] = await peek(gunzipped(input), 3);
   const encoding = markedEncoding(head);
   if (encoding === undefined) {
-    // UTF-16 without a mark would pass `isUtf8`, but its first line has zeros.
-    if (head.find((byte) => byte === 0 || byte === 0x0a) === 0) throw new Error(NOT_UTF8);
+    // UTF-16 without a mark would pass `isUtf8`, but its first line has zeros between its letters.
+    const hasZero = head.find((byte) => byte === 0 || byte === 0x0a) === 0;
+    if (hasZero && head.some((byte) => byte !== 0)) throw new Error(NOT_UTF8);
     return yield* whole;
   }
   const decoder = new TextDecoder(encoding, { fatal: true });

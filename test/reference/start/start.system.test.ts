@@ -73,14 +73,6 @@ describe('a script', () => {
     expect((await run(await build(source, folder))).out).toBe('2\n');
     expect([names.length, readdirSync(place).length]).toEqual([2, 2]);
   });
-
-  it('is built anew if its way to the project has changed', async () => {
-    const [source, folder] = [sourceWith('console.log(1);'), temporary()];
-    const script = await build(source, folder);
-    const text = readFileSync(script, 'utf8');
-    writeFileSync(script, text.replace('"toRoot":"', '"toRoot":"../'));
-    expect(readFileSync(await build(source, folder), 'utf8')).toBe(text);
-  });
 });
 
 it.each([

@@ -20,7 +20,7 @@ it.each([
     "import { count } from './words.ts';\ncount(1);",
     /^answers.ts:2 cannot be loaded: words.ts:5 throws/,
   ],
-  ['PK\u0003\u0004', /^answers.ts:1 cannot be read: it is compressed/],
+  ['e\0x\0', /^answers.ts:1 cannot be read: it is not in UTF-8/],
 ])('%j costs only the question', async (text, reason) => {
   const result = await gradeFiles({ 'answers.ts': text, 'helper.ts': '(' });
   expect([result.problem, result.points]).toEqual([undefined, 10]);

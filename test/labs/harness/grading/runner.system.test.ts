@@ -1,5 +1,5 @@
 /** The runner beneath the grades: children that die, and the script that they run. */
-import { readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { describe, expect, it, vi } from 'vitest';
@@ -149,12 +149,6 @@ describe('a runner', () => {
 });
 
 describe('the kit', () => {
-  const manifestIn = (folder: string): string =>
-    path.join(
-      folder,
-      readdirSync(folder).find((file) => file.endsWith('.json'))!,
-    );
-
   it('is kept while what went into it is the same', async () => {
     const folder = makeEmptyFolder();
     const file = await kitOf(CHECKPOINT, folder);
@@ -169,27 +163,14 @@ describe('the kit', () => {
       'one of its files is gone',
       (text: string) => text.replace('"files":{', '"files":{"no/file":"1 1",'),
     ],
-    ['what is known of it is torn', (text: string) => text.slice(0, 40)],
-    ['the script is gone', (text: string) => text.replace('"folder":"', '"folder":"gone.')],
+    ['its way to the project has changed', (text: string) => text.replace('"toRoot":"', '$&../')],
+    ['its first line is torn', (text: string) => text.slice(0, 40)],
   ])('is built anew if %s', async (_, spoil) => {
     const folder = makeEmptyFolder();
     const file = await kitOf(CHECKPOINT, folder);
-    const manifest = manifestIn(folder);
-    const text = readFileSync(manifest, 'utf8');
+    const text = readFileSync(file, 'utf8');
     expect(spoil(text)).not.toBe(text);
-    writeFileSync(manifest, spoil(text));
-    const again = await kitOf(CHECKPOINT, folder);
-    expect(again).not.toBe(file);
-    expect(readFileSync(again, 'utf8')).toBe(readFileSync(file, 'utf8'));
-    expect(await kitOf(CHECKPOINT, folder)).toBe(again);
-  });
-
-  it('does not leave behind what it replaced', async () => {
-    const folder = makeEmptyFolder();
-    const file = await kitOf(CHECKPOINT, folder);
-    utimesSync(path.dirname(file), 1, 1);
-    writeFileSync(manifestIn(folder), '{}');
-    await kitOf(CHECKPOINT, folder);
-    expect(readdirSync(folder).filter((name) => !name.endsWith('.json'))).toHaveLength(1);
+    writeFileSync(file, spoil(text));
+    expect(readFileSync(await kitOf(CHECKPOINT, folder), 'utf8')).toBe(text);
   });
 });

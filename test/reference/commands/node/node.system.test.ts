@@ -709,7 +709,7 @@ describe('a home', () => {
       network(() => Buffer.from([0x7b, 0xff])),
       1,
       'network_invalid',
-      /0xff/,
+      /not in UTF-8/,
     ],
     [
       'a network with a key twice',
