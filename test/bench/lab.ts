@@ -35,10 +35,13 @@ const EMPTY_FILES = {
   'empty.test.ts': "import { it } from 'vitest';\nit('is empty', () => {});\n",
 };
 
+/** Each command starts as from a shell. With the compile cache of this process, vitest would be faster than usual. */
+const env = { ...process.env, NODE_COMPILE_CACHE: undefined };
+
 /** Times `npm run WORDS`. Throws if it ends with another exit code, because it has then done other work. */
 const command = (cwd: string, code: number, ...words: readonly string[]): Promise<number> =>
   timedAsync(async () => {
-    const ended = await run('npm', ['run', ...words], { cwd }).catch((error) => error);
+    const ended = await run('npm', ['run', ...words], { cwd, env }).catch((error) => error);
     if ((ended.code ?? 0) === code) return;
     throw new Error(
       `npm run ${words.join(' ')}: not exit code ${code}\n${ended.stdout}${ended.stderr}`,
