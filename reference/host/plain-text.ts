@@ -30,8 +30,9 @@ export async function* gunzipped(input: AsyncIterable<Buffer>): AsyncGenerator<B
 }
 
 /**
- * The text of a file as UTF-8, unpacked and without a mark. Throws if it is not valid in the encoding of its mark. A
- * file without a mark passes unchanged, so the caller must check it with `isUtf8`, and can then name the line.
+ * The text of a file as UTF-8, unpacked and without a mark. Throws if it is not valid in the encoding of its mark, or
+ * is UTF-16 without a mark. Any other file passes unchanged, so the caller must check it with `isUtf8`, and can then
+ * name the line.
  */
 export async function* plainText(input: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   const [head, whole] = await peek(gunzipped(input), 3);

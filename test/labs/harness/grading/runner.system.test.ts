@@ -1,8 +1,8 @@
 /** The runner beneath the grades: children that die, and the script that they run. */
-import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { nodeHost } from '#labs/harness/grading/node/host.ts';
 import { kitOf } from '#labs/harness/grading/node/kit.ts';
 import { createRunner, type Runner } from '#labs/harness/grading/runner.ts';
@@ -146,6 +146,20 @@ describe('a runner', () => {
     const runner = createRunner(nodeHost, { kit });
     await expect(runner.load(partsOf(SUM))).rejects.toThrow('did not start: it ended the process');
   });
+});
+
+it.each([
+  ["a learner's own child writes a compile cache, although it is killed", {}, true],
+  ['a child in the sandbox writes none', { sandbox: { wrapper: [] } }, false],
+])('%s', async (_, options, isCached) => {
+  const cache = makeEmptyFolder();
+  vi.stubEnv('NODE_COMPILE_CACHE', cache);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const runner = createRunner(nodeHost, { kit: await kitOf(CHECKPOINT), ...options });
+  onTestFinished(() => runner.close());
+  expect(await runner.load(partsOf(SUM))).toBeUndefined();
+  const entries = readdirSync(cache, { recursive: true, withFileTypes: true });
+  expect(entries.some((entry) => entry.isFile())).toBe(isCached);
 });
 
 describe('the kit', () => {
