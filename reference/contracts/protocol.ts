@@ -172,7 +172,7 @@ export interface Protocol<
   readonly drift?: number | undefined;
   /** How long the nodes run after the faults have ended, and how long a last request may take. Default: 10 000. */
   readonly settleMs?: number | undefined;
-  /** Safety properties about `history` and `outputs`. They are checked at the end of a run, wherever it is cut off. */
+  /** Safety properties about `history` and `outputs`. They must hold after every handler. */
   readonly always?: Laws<Omit<ProtocolRun<Roles[keyof Roles]>, 'views'>> | undefined;
   /** Safety properties that need `views`. They are checked after every handler. */
   readonly invariants?: Laws<ProtocolRun<Roles[keyof Roles]>> | undefined;
@@ -181,4 +181,9 @@ export interface Protocol<
    * made.
    */
   readonly eventually?: Laws<ProtocolRun<Roles[keyof Roles]>> | undefined;
+  /**
+   * Situations that the search must reach, such as "another primary takes over". Each must return true after some
+   * handler of at least one run. A replay does not demand them.
+   */
+  readonly sometimes?: Laws<ProtocolRun<Roles[keyof Roles]>> | undefined;
 }

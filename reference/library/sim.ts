@@ -8,6 +8,7 @@
  */
 export { answered, linearizable } from '#reference/sim/protocol/laws.ts';
 export type * from '#contracts/protocol.ts';
+export type { ExploreReport } from '#reference/sim/protocol/tally.ts';
 export { explore, type ExploreOptions, type Failure } from './simulation/explore.ts';
 export { createSimulation } from './simulation/protocol.ts';
 export type {

@@ -1,5 +1,6 @@
 /** `explore`: which planted mistakes the search finds in a second, and whether correct protocols raise an alarm. */
-import { attempt, smallest } from '#reference/sim/protocol/search/search.ts';
+import { smallest } from '#reference/sim/protocol/search/replay.ts';
+import { Search } from '#reference/sim/protocol/search/search.ts';
 import type { Protocol } from '#contracts/protocol.ts';
 import type { World } from '#reference/sim/protocol/world.ts';
 import type { Sample } from '#test/support/protocols/sample.ts';
@@ -18,12 +19,13 @@ const processorMs = (): number => {
 const searchFor = (protocols: readonly Protocol[], seed: string, budgetMs: number) => {
   const beganMs = processorMs();
   let [runs, failing]: [number, World | undefined] = [0, undefined];
-  for (; !failing && processorMs() - beganMs < budgetMs; runs++) {
-    const protocol = protocols[runs % protocols.length]!;
-    const world = attempt({ protocol, call: (code) => code() }, seed, runs);
-    if (world.broken) failing = world;
-  }
-  return { runs, failing, spentMs: processorMs() - beganMs };
+  const searches = protocols.map(
+    (protocol) => new Search({ protocol, call: (code) => code() }, seed),
+  );
+  for (; !failing && processorMs() - beganMs < budgetMs; runs++)
+    failing = searches[runs % searches.length]!.tryRun(runs);
+  const isDoubted = searches.some((search) => search.doubt());
+  return { runs, failing, isDoubted, spentMs: processorMs() - beganMs };
 };
 
 const measureMistake = (sample: Sample, variant: string) => {
@@ -69,7 +71,7 @@ const measureCorrect = (budgetMs: number): Figure[] => {
   const all = SAMPLES.flatMap((sample) =>
     sample.correct.map((variant) => searchFor(sample.protocols(variant), '1', budgetMs)),
   );
-  const alarms = all.filter(({ failing }) => failing).length;
+  const alarms = all.filter(({ failing, isDoubted }) => failing || isDoubted).length;
   return [
     { name: `alarms of ${all.length} correct programs`, value: alarms, unit: '', valueMax: 0 },
     { name: '  runs', value: all.reduce((sum, { runs }) => sum + runs, 0), unit: '' },

@@ -24,6 +24,7 @@ import {
   type Parts,
 } from '#checkpoint';
 import type { ProtocolFault, ProtocolNode } from '#contracts/protocol.ts';
+import type { World } from '#reference/sim/protocol/world.ts';
 import { counted } from '#reference/terminal/printable.ts';
 import { quietly } from '../world/hearing.ts';
 import type { Cluster, Law } from './cluster.ts';
@@ -90,15 +91,15 @@ export interface Observed extends Partial<Run> {
 }
 
 const observeScripted = (cluster: Cluster, codeOf: CodeOf, input: Scripted): Observed => {
-  const fails = (schedule: Schedule): boolean =>
-    playQuietly(cluster, subjectOf(cluster, codeOf), schedule).broken !== undefined;
-  if (input.isQuiet && !fails(input)) return {};
-  if (input.isMeasured) {
-    const world = playQuietly(cluster, subjectOf(cluster, codeOf), input);
-    if (!world.broken) return { costs: costsOf(world) };
+  const quiet = (schedule: Schedule): World =>
+    playQuietly(cluster, subjectOf(cluster, codeOf), schedule);
+  if (input.isQuiet || input.isMeasured) {
+    const world = quiet(input);
+    if (!world.broken && !world.isUndecided) return input.isQuiet ? {} : { costs: costsOf(world) };
   }
   const run = play(cluster, codeOf, input, input.isByHand);
-  return run.finding && input.control ? { ...run, failsControl: fails(input.control) } : run;
+  if (!run.finding || !input.control) return run;
+  return { ...run, failsControl: quiet(input.control).broken !== undefined };
 };
 
 const observeSearched = (cluster: Cluster, codeOf: CodeOf, input: Searched): Observed => {

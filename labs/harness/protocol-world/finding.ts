@@ -1,7 +1,9 @@
 /** Explains why a run in the simulator of `explore` has failed, and which of the learner's roles can be at fault. */
 import type { Finding, Place } from '#checkpoint';
 import { COMES_TO_REST, Misuse } from '#reference/sim/protocol/broken.ts';
+import { openRequestsIn } from '#reference/sim/protocol/search/undecided.ts';
 import type { World } from '#reference/sim/protocol/world.ts';
+import { counted } from '#reference/terminal/printable.ts';
 import { roleOf, type Cluster } from './cluster.ts';
 import { Breach } from './subject.ts';
 
@@ -37,8 +39,11 @@ const forbiddenFinding = (
   };
 };
 
-/** A law of the lab has thrown. That is no mistake of the learner. */
+/** A law of the lab has thrown, or cannot decide a run. That is no mistake of the learner. */
 export class LawDefect extends Error {}
+
+const undecidedText = (world: World): string =>
+  `a history with ${counted(openRequestsIn(world), 'open request')} is undecided: ask for fewer at once, or lower openRequestsMax`;
 
 /**
  * Names every role that has taken part, beginning with the role of `node`. No role can be ruled out by replacing it
@@ -73,6 +78,7 @@ const thrownFinding = (thrown: unknown, node: string): Finding => {
 
 /** Returns the finding of a failed run. Throws the error of a task that is not written, and `LawDefect`. */
 export const findingOf = (world: World, cluster: Cluster): Finding | undefined => {
+  if (world.isUndecided) throw new LawDefect(undecidedText(world));
   if (!world.broken) return undefined;
   const { law, saw = '', cause } = world.broken;
   if (cause instanceof Breach) {

@@ -4,12 +4,10 @@
  */
 import type { ProtocolCall } from '#contracts/protocol.ts';
 import { checkLinearizability, type Model } from '#reference/sim/linearizability/check.ts';
+import { QUICK_STEPS_MAX, violationIn } from '#reference/sim/protocol/history-check.ts';
 import { valueText } from '#reference/sim/protocol/json.ts';
 import type { Law } from './cluster.ts';
 import { answerText, operationText } from './operations.ts';
-
-/** The step budget of one linearizability check. A history that cannot be decided within it passes. */
-const STEPS_MAX = 20_000;
 
 /**
  * Every answer has the right form. List it before the laws that read answers.
@@ -37,25 +35,26 @@ export const wellFormed =
 /** Lists every answer that these requests can get. */
 type AnswersTo<Input, Output> = (requests: readonly Input[]) => readonly Output[];
 
-/** The first call whose answer a single copy cannot give, and the answers that would be right in its place. */
+/**
+ * The first call whose answer a single copy cannot give, and the answers that would be right in its place. If the
+ * history is undecided, there is no such call, but the run does not pass.
+ */
 export const firstWrongAnswer = <State, Input, Output>(
   model: Model<State, Input, Output>,
   history: readonly ProtocolCall[],
   answersTo?: AnswersTo<Input, Output>,
 ): { culprit: ProtocolCall<Input, Output>; right: readonly Output[] } | undefined => {
-  const calls = history.map((call) => ({
-    ...(call as ProtocolCall<Input, Output>),
-    client: call.node,
-  }));
-  const result = checkLinearizability(model, calls, { stepsMax: STEPS_MAX });
-  if (result.verdict !== 'not linearizable') return undefined;
-  const { witness, culprit: wrong } = result;
+  const calls = history as readonly ProtocolCall<Input, Output>[];
+  const violation = violationIn(model, calls, () => true);
+  if (!violation) return undefined;
+  const { witness, culprit: wrong } = violation;
   const right = [...new Set(answersTo?.(witness.map(({ input }) => input)))].filter((output) => {
     const mended = witness.with(witness.indexOf(wrong), {
       ...wrong,
       response: { ...wrong.response!, output },
     });
-    return checkLinearizability(model, mended, { stepsMax: STEPS_MAX }).verdict === 'linearizable';
+    const { verdict } = checkLinearizability(model, mended, { stepsMax: QUICK_STEPS_MAX });
+    return verdict === 'linearizable';
   });
   return { culprit: calls.find(({ invokedAt }) => invokedAt === wrong.invokedAt)!, right };
 };

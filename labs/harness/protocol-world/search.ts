@@ -5,7 +5,7 @@
  */
 import type { Finding } from '#checkpoint';
 import type { ProtocolFault } from '#contracts/protocol.ts';
-import { attempt } from '#reference/sim/protocol/search/search.ts';
+import { attempt } from '#reference/sim/protocol/search/attempt.ts';
 import { shrink } from '#reference/sim/protocol/search/shrink.ts';
 import type { Step } from '#reference/sim/protocol/steps.ts';
 import { World } from '#reference/sim/protocol/world.ts';
@@ -35,7 +35,8 @@ export interface RandomRun {
 }
 
 const playRandom = (cluster: Cluster, codeOf: CodeOf, { faults, seed, run }: RandomRun): World =>
-  attempt(subjectOf(cluster, codeOf, faults), String(seed), run, RUN_EVENTS_MAX);
+  attempt(subjectOf(cluster, codeOf, faults), String(seed), run, { eventsMax: RUN_EVENTS_MAX })
+    .world;
 
 /** What is wrong with a random run, without a trace. */
 export const findingIn = (

@@ -50,6 +50,9 @@ const withCoarseTimers = (host: ProtocolHost): ProtocolHost => ({
     host.setTimer(name, delayMs >= 0 && delayMs < TIMER_MS_MIN ? TIMER_MS_MIN : delayMs),
 });
 
+/** The budget for checking the history of a schedule. It takes a fraction of the time limit of one input. */
+const STEPS_MAX = 500_000;
+
 export const subjectOf = (
   cluster: Cluster,
   codeOf: CodeOf,
@@ -68,5 +71,12 @@ export const subjectOf = (
     ...(cluster.invariants && { invariants: lawsOf('invariant', cluster.invariants) }),
     eventually: lawsOf('eventually', cluster.eventually),
   };
-  return { protocol, call: (code) => code(), lastTurns: cluster.lastTurns };
+  const { lastTurns } = cluster;
+  return {
+    protocol,
+    call: (code) => code(),
+    lastTurns,
+    judgesAlwaysOnce: true,
+    stepsMax: STEPS_MAX,
+  };
 };

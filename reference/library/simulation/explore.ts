@@ -1,19 +1,18 @@
-/**
- * `explore` of `murmuration-kit/sim`: searches for a failing run of a protocol. It guards the run against the real
- * clock, real randomness and promises.
- */
-import { promiseHooks } from 'node:v8';
-import { guard } from '#reference/sim/guard.ts';
+/** `explore` of `murmuration-kit/sim`: searches for a failing run of a protocol, or replays a given one. */
 import { promiseMisuse } from '#reference/sim/protocol/broken.ts';
-import type { Caller } from '#reference/sim/protocol/nodes.ts';
-import { replay, search } from '#reference/sim/protocol/search/search.ts';
+import { replay } from '#reference/sim/protocol/search/replay.ts';
+import { Search } from '#reference/sim/protocol/search/search.ts';
+import { undecidedError } from '#reference/sim/protocol/search/undecided.ts';
+import { adviceOn } from '#reference/sim/protocol/show/advice.ts';
 import { recordingOf } from '#reference/sim/protocol/show/recording.ts';
 import { failureText } from '#reference/sim/protocol/show/text.ts';
-import { parseReplay, replayText } from '#reference/sim/protocol/steps.ts';
+import { parseReplay, replayText, type Replay } from '#reference/sim/protocol/steps.ts';
+import { Tally, type ExploreReport } from '#reference/sim/protocol/tally.ts';
 import type { Protocol, ProtocolTypes } from '#contracts/protocol.ts';
 import { demandFields, validate } from '#reference/sim/protocol/validate.ts';
-import type { World } from '#reference/sim/protocol/world.ts';
+import type { Subject, World } from '#reference/sim/protocol/world.ts';
 import { seedText, whole } from './ranges.ts';
+import { watched, type Explanations } from './watch.ts';
 
 /** The options of `explore`, which select the runs that it tries. */
 export interface ExploreOptions {
@@ -26,6 +25,8 @@ export interface ExploreOptions {
   readonly runs?: number | undefined;
   /** The `replay` of a `Failure`. If it is given, only that run is simulated. */
   readonly replay?: string | undefined;
+  /** Is called once when the runs are over, with what has happened in them. The report is the evidence of a pass. */
+  readonly onReport?: ((report: ExploreReport) => void) | undefined;
 }
 
 /** The smallest failing run that `explore` has found. */
@@ -42,56 +43,64 @@ export interface Failure {
   html(): Promise<string>;
 }
 
-/**
- * Gives `play` a function that calls a node's code and throws if that code makes a promise, even one that it does not
- * return.
- */
-const guarded = <Value>(play: (call: Caller) => Value): Value => {
-  let isInNode = false;
-  let promised: Error | undefined;
-  const unwatch = promiseHooks.onInit(() => {
-    // The error is made here, so that its stack leads to the line that made the promise.
-    if (isInNode) promised ??= promiseMisuse();
-  });
-  const unguard = guard(
-    'A node has host.now, host.random and host.setTimer, and a request has draw',
-  );
-  try {
-    return play((code) => {
-      [isInNode, promised] = [true, undefined];
-      try {
-        code();
-      } catch (error) {
-        throw promised ?? error;
-      } finally {
-        isInNode = false;
-      }
-      if (promised) throw promised;
-    });
-  } finally {
-    unguard();
-    unwatch();
-  }
+const EXPLANATIONS: Explanations = {
+  advice: 'A node has host.now, host.random and host.setTimer, and a request has draw',
+  promiseError: promiseMisuse,
 };
 
-const failureOf = (world: World): Failure => ({
-  law: world.broken!.law,
-  text: failureText(world),
-  replay: replayText(world),
-  async html() {
-    const { pageFile } = await import('#reference/picture/document.ts');
-    return pageFile([{ label: 'Your code', recording: recordingOf(world) }]);
-  },
-});
+interface Outcome {
+  readonly report: ExploreReport;
+  readonly failure: Failure | undefined;
+  /** Why the runs are no pass, if none of them fails. */
+  readonly doubt: RangeError | undefined;
+}
+
+const failureOf = (world: World): Failure => {
+  const advice = adviceOn(world);
+  return {
+    law: world.broken!.law,
+    text: failureText(world, advice),
+    replay: replayText(world),
+    async html() {
+      const { pageFile } = await import('#reference/picture/document.ts');
+      const recording = recordingOf(world);
+      // The page adds the last full stop.
+      const because = advice.length > 0 && { because: advice.join(' ').slice(0, -1) };
+      const finding = { ...recording.finding!, ...because };
+      return pageFile([{ label: 'Your code', recording: { ...recording, finding } }]);
+    },
+  };
+};
+
+const searched = (subject: Subject, seed: string, runs: number): Outcome => {
+  const search = new Search(subject, seed);
+  const failing = search.find(runs);
+  const failure = failing && failureOf(failing);
+  return { report: search.tally.report(), failure, doubt: search.doubt() };
+};
+
+const replayed = (subject: Subject, given: Replay): Outcome => {
+  const world = replay(subject, given);
+  const tally = new Tally(subject.protocol);
+  tally.add(world);
+  return {
+    report: tally.report(),
+    failure: world.broken && failureOf(world),
+    doubt: world.isUndecided ? undecidedError(world) : undefined,
+  };
+};
 
 /**
  * Searches for a run in which the protocol violates one of its properties (laws), and shrinks that run. Returns
  * undefined if it finds none, which is evidence but not a proof.
  *
- * A run also fails if a node throws, makes a promise, uses the real clock or `Math.random`, sends a value that is not
- * JSON, sends to an unknown name, or never stops sending.
+ * A run also fails if a node throws, depends on a promise, uses a real clock, timer or random number, sends a value
+ * that is not JSON, sends to an unknown name, or never stops sending. It does not help to catch the error.
  *
- * Throws a `RangeError` for an invalid field, and for a replay with a step that can no longer be taken. Throws a
+ * Throws a `RangeError` if no run fails, but a pass would mean nothing: the nodes did nothing, `linearizable` saw no
+ * answer or could not decide a history, or a law in `sometimes` never held.
+ *
+ * Also throws a `RangeError` for an invalid field, and for a replay with a step that can no longer be taken. Throws a
  * `SyntaxError` for a replay that it cannot read, and a `TypeError` for a law, a view or a request that it cannot use.
  */
 export const explore = <const Roles extends { [Name in keyof Roles]: ProtocolTypes }>(
@@ -100,15 +109,19 @@ export const explore = <const Roles extends { [Name in keyof Roles]: ProtocolTyp
 ): Failure | undefined => {
   const plain = protocol as unknown as Protocol;
   validate(plain);
-  demandFields('options', options, ['seed', 'runs', 'replay']);
+  demandFields('options', options, ['seed', 'runs', 'replay', 'onReport']);
   const seed = seedText(options.seed ?? 1);
   const runs = whole('runs', options.runs ?? 2_000, 1, Number.MAX_SAFE_INTEGER);
   if (options.replay !== undefined && typeof options.replay !== 'string')
     throw new RangeError('replay: expected a text, such as failure.replay');
   const given = options.replay === undefined ? undefined : parseReplay(options.replay);
-  const world = guarded((call) => {
+  if (options.onReport !== undefined && typeof options.onReport !== 'function')
+    throw new RangeError('onReport: expected a function, which gets the report');
+  const { report, failure, doubt } = watched(EXPLANATIONS, (call) => {
     const subject = { protocol: plain, call };
-    return given ? replay(subject, given) : search(subject, seed, runs);
+    return given ? replayed(subject, given) : searched(subject, seed, runs);
   });
-  return world?.broken && failureOf(world);
+  options.onReport?.(report);
+  if (!failure && doubt) throw doubt;
+  return failure;
 };

@@ -2,14 +2,15 @@
  * `createSimulation` of `murmuration-kit/sim`: runs your own protocol in virtual time, on a network that loses,
  * duplicates and delays messages.
  */
-import { deserialize, promiseHooks, serialize } from 'node:v8';
-import { guard } from '#reference/sim/guard.ts';
+import { deserialize, serialize } from 'node:v8';
 import type { Path } from '#reference/sim/network/link.ts';
 import { createTrafficBook } from '#reference/sim/network/traffic.ts';
 import { createTopology } from '#reference/sim/network/topology.ts';
+import type { Caller } from '#reference/sim/protocol/nodes.ts';
 import { createRandom } from '#reference/sim/random.ts';
 import { createScheduler } from '#reference/sim/scheduler.ts';
 import { inRange, milliseconds, seedText } from './ranges.ts';
+import { watched, type Explanations } from './watch.ts';
 
 /** Everything that a run depends on, except the protocol. */
 export interface SimulationOptions {
@@ -70,17 +71,25 @@ export interface Simulation<Message> {
   partition(...groups: readonly (readonly string[])[]): () => void;
   /**
    * Advances virtual time, by default by a minute. It does not wait: the minute takes only as long as your code needs
-   * to run. Rethrows an exception of the protocol, and throws a TypeError if the protocol makes a promise.
+   * to run. Rethrows an exception of the protocol, and throws a TypeError if the protocol is not synchronous.
    */
   run(forMs?: number): void;
 }
+
+const EXPLANATIONS: Explanations = {
+  advice: 'Take time and chance from the simulation',
+  promiseError: () =>
+    new TypeError(
+      'a simulated protocol made a promise, but it must be synchronous: it cannot use async, await or then',
+    ),
+};
 
 /**
  * Makes a simulation without nodes. Throws a RangeError for an invalid option.
  *
  * A simulated protocol must be synchronous. Code that waits for a promise would continue after the run, at a time that
- * does not follow from the seed, so `run` throws if the protocol makes a promise. `Date.now`, `Math.random`,
- * `setTimeout` and similar functions throw too: use `now`, `random` and `after`.
+ * does not follow from the seed, so `run` throws if the protocol waits for a promise, returns one or rejects one. It
+ * also throws after a call of `Date.now`, `Math.random`, `setTimeout` or the like: use `now`, `random` and `after`.
  */
 export const createSimulation = <Message = unknown>(
   options: SimulationOptions,
@@ -104,13 +113,15 @@ export const createSimulation = <Message = unknown>(
   });
   const paths = new Map<string, Path>();
   const receivers = new Map<string, (message: Message, from: string) => void>();
+  /** Calls the protocol's code. Each `run` sets it. */
+  let call: Caller;
 
   const pathOf = (from: string, to: string): Path => {
     const name = JSON.stringify([from, to]);
     return paths.getOrInsertComputed(name, () => path(from, to));
   };
   const after = (delayMs: number, run: () => void): (() => void) =>
-    scheduler.after(milliseconds('delayMs', delayMs), run);
+    scheduler.after(milliseconds('delayMs', delayMs), () => call(run));
 
   return {
     now: scheduler.now,
@@ -131,7 +142,7 @@ export const createSimulation = <Message = unknown>(
             arrive() {
               const receiving = receivers.get(to);
               // The bytes are copied, because a deserialized typed array shares them, and the message may arrive twice.
-              receiving?.(deserialize(Buffer.from(copy)) as Message, name);
+              call(() => receiving?.(deserialize(Buffer.from(copy)) as Message, name));
               return receiving !== undefined;
             },
             vanish: () => undefined,
@@ -145,21 +156,10 @@ export const createSimulation = <Message = unknown>(
     },
     run(forMs = 60_000) {
       const endMs = scheduler.now() + milliseconds('forMs', forMs);
-      let promised: Error | undefined;
-      const unwatch = promiseHooks.onInit(() => {
-        // The error is made here, so that its stack leads to the line that made the promise.
-        promised ??= new TypeError(
-          'a simulated protocol made a promise, but it must be synchronous: it cannot use async, await or then',
-        );
+      watched(EXPLANATIONS, (watchedCall) => {
+        call = watchedCall;
+        scheduler.runUntil(endMs);
       });
-      const unguard = guard();
-      try {
-        scheduler.runUntil(endMs, () => promised !== undefined);
-      } finally {
-        unguard();
-        unwatch();
-      }
-      if (promised) throw promised;
     },
   };
 };

@@ -39,9 +39,8 @@ const encode = (value: unknown, purpose: Purpose, depth = 0): string => {
   const kind = classOf(value);
   const properties = Reflect.ownKeys(value).length;
   if (kind === 'Array' && Array.isArray(value)) {
-    const items = value.flatMap(inner); // `flatMap` skips holes.
-    if (items.length === value.length && properties === items.length + 1)
-      return `[${items.join()}]`;
+    const items: unknown[] = value.map(inner); // `map` keeps holes.
+    if (!items.includes(undefined) && properties === items.length + 1) return `[${items.join()}]`;
     return refuse(purpose, 'an array with holes or named properties');
   }
   if (!['Object', 'Map', 'Set'].includes(kind)) return refuse(purpose, `an instance of ${kind}`);
@@ -69,12 +68,17 @@ export const withDefaults = <State, Input, Output>(
     if (typeof text === 'string') return text;
     throw new TypeError(`The model's key(state) must return a string, not ${typeof text}.`);
   };
+  /** The search compares each recorded output with those of many states. */
+  const recorded = new Map<Output, string>();
   let steps = 0;
   return {
     initial: model.initial,
     key,
     equals: (a, b) =>
-      model.equals ? model.equals(a, b) : a === b || encode(a, 'equals') === encode(b, 'equals'),
+      model.equals
+        ? model.equals(a, b)
+        : a === b ||
+          encode(a, 'equals') === recorded.getOrInsertComputed(b, () => encode(b, 'equals')),
     step: (state, input) => {
       if (++steps > STEPS_WATCHED) return model.step(state, input);
       const before = key(state);

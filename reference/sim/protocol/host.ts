@@ -19,6 +19,10 @@ export interface Effects {
   store(value: unknown): void;
   emit(value: unknown): void;
   nowMs(): number;
+  /** Wraps a method of the host, so that the node cannot hide its `Misuse` by catching it. */
+  readonly watched: <Given extends unknown[], Result>(
+    method: (...given: Given) => Result,
+  ) => (...given: Given) => Result;
 }
 
 /** A copy of a node's data. `deed` says what the node does with it: `sends a message`. */
@@ -45,21 +49,22 @@ export const createHost = (
   effects: Effects,
   chance: Chance,
 ): ProtocolHost => {
+  const { watched } = effects;
   return {
     self: member.name,
     stored: copyIfAny(member.disk),
-    nodes(role) {
+    nodes: watched((role) => {
       if (role === undefined) return [...names];
       if (Object.hasOwn(roles, role)) return [...roles[role]!.names];
       throw unknownName('asks for the nodes of', role, 'role', Object.keys(roles));
-    },
-    send(to, message) {
+    }),
+    send: watched((to, message) => {
       if (!names.includes(to)) throw unknownName('sends to', to, 'node', names);
       effects.send(to, checkedCopy(message, 'sends a message'));
-    },
-    store: (state) => effects.store(checkedCopy(state, 'stores a state')),
-    emit: (output) => effects.emit(checkedCopy(output, 'emits an output')),
-    setTimer(name, delayMs) {
+    }),
+    store: watched((state) => effects.store(checkedCopy(state, 'stores a state'))),
+    emit: watched((output) => effects.emit(checkedCopy(output, 'emits an output'))),
+    setTimer: watched((name, delayMs) => {
       if (
         typeof name !== 'string' ||
         typeof delayMs !== 'number' ||
@@ -69,15 +74,15 @@ export const createHost = (
           `calls setTimer(${name}, ${delayMs}), which needs a name and a delay from 0 to ${DELAY_MS_MAX} ms`,
         );
       if (effects.isLive()) member.setTimer(name, effects.nowMs(), delayMs);
-    },
-    cancelTimer(name) {
+    }),
+    cancelTimer: watched((name) => {
       if (effects.isLive()) member.timers.delete(name);
-    },
+    }),
     now: () => member.clockAt(effects.nowMs()),
-    random() {
+    random: watched(() => {
       // A view must not draw a number, because only some runs call it.
       effects.isLive();
       return chance();
-    },
+    }),
   };
 };

@@ -1,93 +1,75 @@
-/** Checks the properties ("laws") of a protocol against a run of `explore` so far. */
+/** Decides when the properties ("laws") of a protocol are judged in one run of `explore`, and keeps the results. */
 import { brokenLaw } from './broken.ts';
-import type { Event } from './events.ts';
+import { QUICK_STEPS_MAX, withHistoryCheck, type HistoryCheck } from './history-check.ts';
 import type { Nodes } from './nodes.ts';
-import type { Laws, ProtocolCall, ProtocolRun } from '#contracts/protocol.ts';
+import { refuseViews, runOf, viewsOf } from './run.ts';
+import { Sometimes } from './sometimes.ts';
+import { verdictOf } from './verdict.ts';
+import type { Protocol } from '#contracts/protocol.ts';
 
-/** The first event at each node that a chain of messages from this call reaches. */
-const reachOf = (events: readonly Event[], { node, invokedAt }: ProtocolCall) => {
-  const reached = new Map([[node, invokedAt]]);
-  for (let at = invokedAt; at < events.length; at++) {
-    const { node: to, what } = events[at]!;
-    if ((what.on !== 'receive' && what.on !== 'copy') || reached.has(to)) continue;
-    if ((reached.get(what.message.from) ?? Infinity) < what.message.sentAt) reached.set(to, at);
+/** A protocol, and how its laws are judged. */
+export interface Judging {
+  readonly protocol: Protocol;
+  /** Whether the laws in `always` are judged only at the end of a run, and not after every handler. */
+  readonly judgesAlwaysOnce?: boolean | undefined;
+  /** The budget for checking the history at the end of a run. By default, it is that of `checkLinearizability`. */
+  readonly stepsMax?: number | undefined;
+}
+
+export class Judge {
+  /** Whether the run has had no fault, no delay, and one request at a time. */
+  isFaultless = true;
+  /** The latest check of each law that checks linearizability. It stands for the earlier ones, of shorter histories. */
+  readonly historyChecks = new Map<string, HistoryCheck>();
+  readonly sometimes: Sometimes;
+
+  private readonly subject: Judging;
+  private readonly nodes: Nodes;
+  /** The revision of history and outputs that was judged last. */
+  private revision = -1;
+
+  constructor(subject: Judging, nodes: Nodes) {
+    [this.subject, this.nodes] = [subject, nodes];
+    this.sometimes = new Sometimes(subject.protocol.sometimes ?? {}, nodes);
   }
-  return reached;
-};
 
-/** The index of the event that ends a call: its answer, or the crash of its node. */
-const endOf = (events: readonly Event[], call: ProtocolCall): number => {
-  if (!call.crashed) return call.response?.at ?? Infinity;
-  return events.findIndex(
-    ({ node, what: { on } }, at) =>
-      at > call.invokedAt && node === call.node && (on === 'crash' || on === 'stop'),
-  );
-};
+  /** The name of a law whose history the checker could not decide. */
+  get undecidedLaw(): string | undefined {
+    return this.historyChecks.entries().find(([, { isUndecided }]) => isUndecided)?.[0];
+  }
 
-/** Thrown if a property cannot be checked as it is written. That is no failure of a run, so it ends the search. */
-class Unusable extends TypeError {}
+  /** Throws `Broken` for the first safety property that is violated now. */
+  afterTurn(): void {
+    const hasNews = this.revision !== this.nodes.revision;
+    this.revision = this.nodes.revision;
+    this.judge('invariants', QUICK_STEPS_MAX);
+    if (hasNews && !this.subject.judgesAlwaysOnce) this.judge('always', 0);
+    this.sometimes.judge(this.isFaultless, hasNews);
+  }
 
-/** The run as a property sees it. The lists are copies, so the property may sort them. */
-const runOf = (nodes: Nodes, faultless: boolean, hasViews: boolean): ProtocolRun => {
-  const reaches = new Map<number, ReadonlyMap<string, number>>();
-  return {
-    faultless,
-    history: [...nodes.history],
-    outputs: [...nodes.outputs],
-    get views() {
-      if (!hasViews)
-        throw new Unusable(
-          'A law in "always" reads views. Move it to "invariants", which are checked after every handler.',
-        );
-      try {
-        return Object.fromEntries(nodes.views());
-      } catch (error) {
-        throw new Unusable((error as Error).message, { cause: (error as Error).cause });
-      }
-    },
-    mayKnow(first, second) {
-      const reached = reaches.getOrInsertComputed(first.invokedAt, () =>
-        reachOf(nodes.events, first),
-      );
-      return (reached.get(second.node) ?? Infinity) < endOf(nodes.events, second);
-    },
-  };
-};
+  /** Like `afterTurn`, for the end of a run. Only now is a history checked with the whole budget. */
+  safetyAtEnd(): void {
+    if (this.undecidedLaw !== undefined) this.judge('invariants', this.subject.stepsMax);
+    this.judge('always', this.subject.stepsMax);
+    this.sometimes.judge(this.isFaultless, true);
+  }
 
-/** The message of an assertion describes the violation. Any other exception may be a bug in the property. */
-const thrownText = (thrown: unknown): string =>
-  thrown instanceof Error && /^(?:Assertion|JestExtend)?Error$/.test(thrown.name)
-    ? thrown.message
-    : `the law itself throws ${String(thrown)}`;
+  /** Throws `Broken` for the first liveness property that is violated now. */
+  liveness(): void {
+    this.judge('eventually', this.subject.stepsMax);
+  }
 
-const kindText = (value: unknown): string => {
-  if (value instanceof Promise) return 'a promise';
-  if (typeof value !== 'object' || value === null) return String(value);
-  return Array.isArray(value) ? 'a list' : 'an object';
-};
-
-/** Throws `Broken` for the first property that is violated. */
-export const judge = (
-  laws: Laws<ProtocolRun> | undefined,
-  nodes: Nodes,
-  { isFaultless, hasViews }: { readonly isFaultless: boolean; readonly hasViews: boolean },
-): void => {
-  for (const [name, law] of Object.entries(laws ?? {})) {
-    let verdict: unknown;
-    try {
-      verdict = law(runOf(nodes, isFaultless, hasViews));
-    } catch (thrown) {
-      if (thrown instanceof Unusable) throw thrown;
-      throw brokenLaw(name, thrownText(thrown), thrown);
+  private judge(group: 'always' | 'invariants' | 'eventually', stepsMax: number | undefined): void {
+    const { nodes } = this;
+    const laws = this.subject.protocol[group];
+    if (!laws) return;
+    const views = group === 'always' ? refuseViews : () => viewsOf(nodes);
+    for (const [name, law] of Object.entries(laws)) {
+      const check: HistoryCheck = { stepsMax };
+      const run = runOf(nodes, this.isFaultless, views);
+      const verdict = withHistoryCheck(check, () => verdictOf(name, () => law(run)));
+      if (typeof verdict === 'object') throw brokenLaw(name, verdict.saw, verdict.thrown);
+      if (check.answers !== undefined) this.historyChecks.set(name, check);
     }
-    if (verdict === true || verdict === undefined || verdict === '') continue;
-    // The `expect` of Vitest and Chai returns this when it passes.
-    if (verdict?.constructor?.name === 'Assertion') continue;
-    if (verdict === false) throw brokenLaw(name);
-    if (typeof verdict === 'string') throw brokenLaw(name, verdict);
-    if (verdict instanceof Promise) verdict.catch(() => undefined);
-    throw new Unusable(
-      `The law "${name}" returns ${kindText(verdict)}. Return true, false, or a text that says what is wrong.`,
-    );
   }
-};
+}

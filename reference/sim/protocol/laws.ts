@@ -1,15 +1,15 @@
 /** Two ready-made properties ("laws") for `explore`: the answers are linearizable, and every request gets one. */
-import { checkLinearizability, type Model } from '../linearizability/check.ts';
+import type { Model } from '../linearizability/check.ts';
+import { violationIn } from './history-check.ts';
 import { valueText } from './json.ts';
 import type { ProtocolCall } from '#contracts/protocol.ts';
 
-/** The budget of one check. It is small, because a search checks thousands of histories. */
-const STEPS_MAX = 20_000;
-
 /**
  * A law for `always`: the history is linearizable for this model, as `murmuration-kit/linearizability` defines it.
- * `counts` selects the calls, such as those of one key. A history with so many overlapping calls that a short check
- * cannot decide it breaks no law.
+ * `counts` selects the calls, such as those of one key. It is checked once, at the end of a run.
+ *
+ * A history with many open requests may be undecided, which is no pass. `explore` then raises the budget, or repeats
+ * the run with one request at a time. It throws if that is not enough, and if no run has an answer to a selected call.
  */
 export const linearizable =
   <State, Input, Output>(
@@ -17,10 +17,9 @@ export const linearizable =
     counts: (call: ProtocolCall<Input, Output>) => boolean = () => true,
   ) =>
   (run: { readonly history: readonly ProtocolCall<Input, Output>[] }): true | string => {
-    const history = run.history.filter(counts).map((call) => ({ ...call, client: call.node }));
-    const result = checkLinearizability(model, history, { stepsMax: STEPS_MAX });
-    if (result.verdict !== 'not linearizable') return true;
-    const { client, input, response } = result.culprit;
+    const violation = violationIn(model, run.history, counts);
+    if (!violation) return true;
+    const { client, input, response } = violation.culprit;
     return `no order explains that ${client} answers ${valueText(input)} with ${valueText(response?.output)}`;
   };
 

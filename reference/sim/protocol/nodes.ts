@@ -16,7 +16,7 @@ const ACTIONS_MAX = 10_000;
 /** Whether the node crashes now, between the actions that it has `done` in this turn and the `next` one. */
 export type Trap = (member: Member, done: readonly Action['on'][], next: Action['on']) => boolean;
 
-/** Calls the code of a node. It may throw a `Misuse` for what only the platform can see. */
+/** Calls the code of a node, and may return its result. It may throw a `Misuse` for what only the platform can see. */
 export type Caller = (code: () => unknown) => unknown;
 
 const handlersOf = (value: unknown): ProtocolHandlers => {
@@ -33,6 +33,8 @@ export class Nodes {
   readonly events: Event[] = [];
   readonly history: Call[] = [];
   readonly outputs: { node: string; value: unknown; at: number }[] = [];
+  /** Grows whenever `history` or `outputs` change. */
+  revision = 0;
   nowMs = 0;
   trap: Trap | undefined;
 
@@ -40,7 +42,7 @@ export class Nodes {
   private readonly seed: number;
   private readonly call: Caller;
   private readonly serials: number[] = [];
-  private turn: { member: Member; at: number; done: Action['on'][] } | undefined;
+  private turn: { member: Member; at: number; done: Action['on'][]; misuse?: Misuse } | undefined;
 
   constructor(protocol: Protocol, seed: number, call: Caller) {
     [this.protocol, this.seed, this.call] = [protocol, seed, call];
@@ -77,6 +79,7 @@ export class Nodes {
       {
         isLive: () => this.isLive(member, crashes),
         nowMs: () => this.nowMs,
+        watched: (method) => this.watched(method),
         send: (to, body) => this.act(member, crashes, 'send', () => this.send(name, to, body)),
         store: (value) =>
           this.act(member, crashes, 'store', () => {
@@ -87,6 +90,7 @@ export class Nodes {
           this.act(member, crashes, 'emit', () => {
             const at = this.note(name, { on: 'emit', value });
             this.outputs.push({ node: name, value: copyOf(value), at });
+            this.revision++;
           }),
       },
       chanceOf(seedOf(this.seed, name, crashes)),
@@ -101,8 +105,7 @@ export class Nodes {
   }
 
   stop(member: Member): void {
-    member.crash();
-    this.note(member.name, { on: 'stop' });
+    this.crash(member, 'stop');
   }
 
   /** A message to a node that is down is lost. */
@@ -128,6 +131,7 @@ export class Nodes {
     const input = copyOf(operation);
     const call: Call = { node, input, invokedAt, crashed: false, earlierCrashes: crashes, last };
     this.history.push(call);
+    this.revision++;
     member.open = [...member.open, call];
     const answer = (result: unknown): void => {
       if (call.response) throw new Misuse('answers one request twice');
@@ -135,12 +139,13 @@ export class Nodes {
       this.act(member, crashes, 'answer', () => {
         const at = this.note(node, { on: 'answer', value, invokedAt });
         call.response = { output: copyIfAny(value), at };
+        this.revision++;
         member.open = member.open.filter((other) => other !== call);
       });
     };
     this.play(member, { on: 'request', value: operation }, () => {
       if (!handlers.request) throw new Misuse('has no function request(operation, answer)');
-      return handlers.request(copyOf(operation), answer);
+      return handlers.request(copyOf(operation), this.watched(answer));
     });
   }
 
@@ -161,18 +166,32 @@ export class Nodes {
   private play(member: Member, cause: Cause, code: () => unknown): void {
     this.turn = { member, at: this.note(member.name, cause), done: [] };
     try {
-      this.call(() => {
-        const result = code();
-        if (!(result instanceof Promise)) return;
+      const result = this.call(code);
+      if (result instanceof Promise) {
         // The rest of the handler runs after the search, and must not end the process.
         result.catch(() => undefined);
         throw promiseMisuse();
-      });
+      }
+      if (this.turn.misuse) throw this.turn.misuse;
     } catch (error) {
-      throw brokenByCode(member.name, error);
+      throw brokenByCode(member.name, this.turn.misuse ?? error);
     } finally {
       this.turn = undefined;
     }
+  }
+
+  /** Wraps a function that a node calls, so that a `Misuse` fails the turn even if the node catches it. */
+  private watched<Given extends unknown[], Result>(
+    method: (...given: Given) => Result,
+  ): (...given: Given) => Result {
+    return (...given) => {
+      try {
+        return method(...given);
+      } catch (error) {
+        if (error instanceof Misuse && this.turn) this.turn.misuse ??= error;
+        throw error;
+      }
+    };
   }
 
   private isLive(member: Member, crashes: number): boolean {
@@ -191,8 +210,13 @@ export class Nodes {
     if (!isLive) return;
     if (!isTrapped) perform();
     if (!isTrapped && --member.actionsLeft > 0) return;
+    this.crash(member, 'crash');
+  }
+
+  private crash(member: Member, on: 'stop' | 'crash'): void {
+    if (member.open.length > 0) this.revision++;
     member.crash();
-    this.note(member.name, { on: 'crash' });
+    this.note(member.name, { on });
   }
 
   private send(from: string, to: string, body: unknown): void {

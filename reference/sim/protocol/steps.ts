@@ -65,6 +65,10 @@ export const stepText = (step: Step): string => [step.verb, ...wordsOf(step)].jo
 export const replayText = ({ seed, steps }: Replay): string =>
   [`v1 ${seed}`, ...steps.map(stepText)].join('; ');
 
+/** The option `replay` as a line of JavaScript, so that it can be pasted. */
+export const replayOption = (replay: Replay): string =>
+  `replay: '${replayText(replay).replaceAll(/['\\]/g, String.raw`\$&`)}'`;
+
 /** The words after each verb. */
 const FORMS: { readonly [verb in Step['verb']]: RegExp } = {
   pass: /^(\S+)\s+(\S+)\s+(\d+)$/,

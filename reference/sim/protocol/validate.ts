@@ -3,7 +3,7 @@ import type { Protocol, ProtocolFault } from '#contracts/protocol.ts';
 
 const NODES_MAX = 32;
 const FAULTS: readonly ProtocolFault[] = ['reorder', 'lose', 'duplicate', 'crash', 'skew'];
-const LAW_GROUPS = ['always', 'invariants', 'eventually'] as const;
+const LAW_GROUPS = ['always', 'invariants', 'eventually', 'sometimes'] as const;
 const FIELDS = ['roles', 'faults', 'drift', 'settleMs', ...LAW_GROUPS];
 const ROLE_FIELDS = ['code', 'names', 'request', 'openRequestsMax', 'lastRequests', 'mayDie'];
 

@@ -6,23 +6,23 @@
  *   nodes.ts, host.ts          run the code of the nodes
  *   steps.ts                   the steps, and the text that replays them
  *   judge.ts, laws.ts          the properties ("laws")
+ *   tally.ts                   the evidence of a pass
  *   search/                    chooses steps until a run fails, and shrinks that run
  *   show/                      a failing run as text and as a picture
  */
 import { Broken, endless } from './broken.ts';
 import { isAction, type Message } from './events.ts';
-import { judge } from './judge.ts';
+import { Judge, type Judging } from './judge.ts';
 import { copyOf, NoJson, tagOf } from './json.ts';
 import type { Member } from './member.ts';
 import { Nodes, type Caller, type Trap } from './nodes.ts';
-import type { Move, Step } from './steps.ts';
-import type { Protocol, ProtocolFault } from '#contracts/protocol.ts';
+import type { Move, Replay, Step } from './steps.ts';
+import type { ProtocolFault } from '#contracts/protocol.ts';
 
 const SETTLE_MS = 10_000;
 
 /** A protocol, and how its code is called. */
-export interface Subject {
-  readonly protocol: Protocol;
+export interface Subject extends Judging {
   readonly call: Caller;
   /** The nodes that get their last requests, in this order. A name may come twice. By default, each node has one turn. */
   readonly lastTurns?: readonly string[] | undefined;
@@ -46,6 +46,7 @@ export class World {
   readonly subject: Subject;
   readonly seed: number;
   readonly nodes: Nodes;
+  readonly judge: Judge;
   /** The steps that were taken. */
   readonly steps: Step[] = [];
   /** The steps, with each `calm` replaced by its single steps. Only a world that is shown has them. */
@@ -58,13 +59,13 @@ export class World {
   /** The latest view of each node as JSON, in a world that is shown. */
   private readonly views: Map<string, string | undefined> | undefined;
   private phase: 'new' | 'starting' | 'faulty' | 'calm' = 'new';
-  private isFaultless = true;
   /** The index of the first event of the current step. */
   private stepAt = 0;
 
   constructor(subject: Subject, seed: number, isShown = false) {
     [this.subject, this.seed] = [subject, seed];
     this.nodes = new Nodes(subject.protocol, seed, subject.call);
+    this.judge = new Judge(subject, this.nodes);
     this.views = isShown ? new Map() : undefined;
   }
 
@@ -84,13 +85,15 @@ export class World {
 
   /** Throws `Broken` if the run would fail by ending here. */
   judgeAsEnd(): void {
-    const { nodes, isFaultless } = this;
-    const { always, eventually } = this.subject.protocol;
-    judge(always, nodes, { isFaultless, hasViews: false });
+    this.judge.safetyAtEnd();
     this.endsInTurn = false;
-    if (this.steps.at(-1)?.verb === 'calm')
-      judge(eventually, nodes, { isFaultless, hasViews: true });
+    if (this.steps.at(-1)?.verb === 'calm') this.judge.liveness();
     this.endsInTurn = true;
+  }
+
+  /** Whether the run neither fails nor passes, because the checker could not decide its history. */
+  get isUndecided(): boolean {
+    return !this.broken && this.judge.undecidedLaw !== undefined;
   }
 
   get settleMs(): number {
@@ -113,7 +116,7 @@ export class World {
           .filter((event) => event.node === node && isAction(event.what)).length;
         if (this.phase === 'starting') this.steps.push({ verb: 'trip-at-start', node, actions });
         else this.steps.splice(-1, 0, { verb: 'trip', node, actions });
-        this.isFaultless = false;
+        this.judge.isFaultless = false;
         return true;
       });
   }
@@ -148,7 +151,7 @@ export class World {
   /** Delivers or loses a message that waits, or delivers an old one again. */
   move(verb: Move['verb'], message: Message): void {
     const { waiting } = this.nodes;
-    if (verb !== 'pass' || message !== waiting[0]) this.isFaultless = false;
+    if (verb !== 'pass' || message !== waiting[0]) this.judge.isFaultless = false;
     if (verb !== 'copy') waiting.splice(waiting.indexOf(message), 1);
     this.carry(verb, message);
   }
@@ -221,7 +224,7 @@ export class World {
 
   private actOn(member: Member, step: Extract<Step, { node: string }>): void {
     const { nodes } = this;
-    this.isFaultless &&=
+    this.judge.isFaultless &&=
       step.verb === 'ask' &&
       nodes.waiting.length === 0 &&
       nodes.members.every(({ open }) => open.length === 0);
@@ -250,7 +253,7 @@ export class World {
     const { nodes } = this;
     const untilMs = nodes.nowMs + ms;
     const advance = (toMs: number): void => {
-      if (toMs > nodes.nowMs && nodes.waiting.length > 0) this.isFaultless = false;
+      if (toMs > nodes.nowMs && nodes.waiting.length > 0) this.judge.isFaultless = false;
       nodes.nowMs = toMs;
     };
     let eventsMax = this.eventsMax();
@@ -271,6 +274,7 @@ export class World {
     const [before, asked, now] = [-3, -2, -1].map((place) => this.steps.at(place));
     if (isSound(before) && asked?.verb === 'ask' && isSound(now)) {
       history.at(-1)!.undisturbed = true;
+      this.nodes.revision++;
       this.inspect();
     }
     this.phase = 'calm';
@@ -320,11 +324,15 @@ export class World {
     }
   }
 
-  /** Records the views and checks the invariants. Called after each turn. */
+  /** Records the views and checks the safety properties. Called after each turn. */
   private inspect(): void {
     this.noteViews();
-    const { invariants } = this.subject.protocol;
-    if (invariants)
-      judge(invariants, this.nodes, { isFaultless: this.isFaultless, hasViews: true });
+    this.judge.afterTurn();
   }
 }
+
+/** Plays the steps that can be taken, and leaves the others out. */
+export const playSteps = (subject: Subject, { seed, steps }: Replay, isShown = false): World =>
+  new World(subject, seed, isShown).play((world) => {
+    for (const step of steps) world.perform(step);
+  });

@@ -17,14 +17,18 @@ export class Scheduler {
   private readonly tactics: Tactics;
   private readonly network: Network;
   private readonly users: Users;
+  private readonly unansweredMax: number;
   /** The node that has sent last. */
   private sender: Member;
   /** Few nodes crash until the run has this many steps, so that a retry can finish. */
   private sparedUntil = 0;
 
-  /** `run` counts the runs of a search from 0. */
-  constructor(world: World, chance: Chance, run: number) {
-    [this.world, this.chance] = [world, chance];
+  /**
+   * `run` counts the runs of a search from 0. Users wait while `unansweredMax` requests have no answer, including those
+   * whose nodes have crashed.
+   */
+  constructor(world: World, chance: Chance, run: number, unansweredMax: number) {
+    [this.world, this.chance, this.unansweredMax] = [world, chance, unansweredMax];
     this.tactics = drawTactics(world, chance, run);
     this.network = new Network(world, this.tactics, chance);
     this.users = new Users(chance);
@@ -89,7 +93,7 @@ export class Scheduler {
     if (!wasUp || member.isUp || chance() < tactics.downShare) return;
     this.restart(member);
     const lost = open.find(({ crashed }) => crashed);
-    if (!lost || !member.canBeAsked || chance() < 0.3) return;
+    if (!lost || !member.canBeAsked || this.isFull() || chance() < 0.3) return;
     this.sparedUntil = world.steps.length + pickFrom(chance, [10, 60]);
     this.ask(this.users.retry(member, lost.input));
   }
@@ -145,11 +149,17 @@ export class Scheduler {
     choices.find(([weight]) => (left -= weight) < 0)?.[1]();
   }
 
+  private isFull(): boolean {
+    if (this.unansweredMax === Infinity) return false;
+    const unanswered = this.world.nodes.history.filter(({ response }) => !response);
+    return unanswered.length >= this.unansweredMax;
+  }
+
   /** The nodes that a user would ask now. */
   private idle(): Member[] {
     const { members } = this.world.nodes;
     const { isFaultless, openRequestsMax } = this.tactics;
-    if (isFaultless && members.some(({ open }) => open.length > 0)) return [];
+    if (this.isFull() || (isFaultless && members.some(({ open }) => open.length > 0))) return [];
     return members.filter(
       ({ role, canBeAsked, open }) => role.request && canBeAsked && open.length < openRequestsMax,
     );

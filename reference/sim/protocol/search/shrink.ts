@@ -4,16 +4,10 @@
  */
 import { COMES_TO_REST } from '../broken.ts';
 import type { Step } from '../steps.ts';
-import { World } from '../world.ts';
+import { playSteps, type World } from '../world.ts';
 
 /** Shrinking ends after this many events in all its runs, because the runs of some protocols are very long. */
 const EVENTS_MAX = 3_000_000;
-
-/** Plays the steps that can be taken, and leaves the others out. */
-const playSteps = (like: World, steps: readonly Step[], isShown = false): World =>
-  new World(like.subject, like.seed, isShown).play((world) => {
-    for (const step of steps) world.perform(step);
-  });
 
 /** A fault weighs more than a delivery, and `calm` most, because it stands for many steps. */
 const weightOf = (step: Step): number => {
@@ -23,7 +17,8 @@ const weightOf = (step: Step): number => {
   return step.verb === 'pass' ? 1 : 'actions' in step ? 2.5 : 2;
 };
 
-const weigh = ({ steps }: World): number => steps.reduce((sum, step) => sum + weightOf(step), 0);
+const weigh = (steps: readonly Step[]): number =>
+  steps.reduce((sum, step) => sum + weightOf(step), 0);
 
 const isAt = (step: Step, name: string): boolean =>
   'serial' in step ? step.from === name || step.to === name : 'node' in step && step.node === name;
@@ -67,25 +62,33 @@ function* candidates(best: () => World): Generator<readonly Step[]> {
   }
 }
 
-const shrinkSteps = (failing: World, eventsMax: number): World => {
-  let [best, eventsLeft] = [failing, eventsMax];
+/** Shrinks a run for as long as it has the property `isKept`. */
+export const shrinkWhile = (
+  world: World,
+  isKept: (smaller: World) => boolean,
+  eventsMax = EVENTS_MAX,
+): World => {
+  let [best, eventsLeft] = [world, eventsMax];
   for (let before; before !== best;) {
     before = best;
     for (const steps of candidates(() => best)) {
       if (eventsLeft <= 0) return best;
-      const played = playSteps(best, steps);
+      if (weigh(steps) >= weigh(best.steps)) continue;
+      const played = playSteps(world.subject, { seed: world.seed, steps });
       eventsLeft -= played.nodes.events.length;
-      if (failing.broken!.isSameAs(played.broken) && weigh(played) < weigh(best)) best = played;
+      if (isKept(played) && weigh(played.steps) < weigh(best.steps)) best = played;
     }
   }
   return best;
 };
 
 export const shrink = (failing: World, eventsMax = EVENTS_MAX): World => {
-  const small = shrinkSteps(failing, eventsMax);
+  const { subject, seed } = failing;
+  const failsAlike = ({ broken }: World): boolean => failing.broken!.isSameAs(broken);
+  const small = shrinkWhile(failing, failsAlike, eventsMax);
   const needsCalm = !small.endsInTurn || small.broken!.law === COMES_TO_REST;
   if (needsCalm || small.steps.at(-1)?.verb !== 'calm') return small;
   // A safety property that is violated after the faults needs only a few of the messages that `calm` delivers.
-  const unfolded = playSteps(small, playSteps(small, small.steps, true).singleSteps);
-  return failing.broken!.isSameAs(unfolded.broken) ? shrinkSteps(unfolded, eventsMax) : small;
+  const unfolded = playSteps(subject, { seed, steps: playSteps(subject, small, true).singleSteps });
+  return failsAlike(unfolded) ? shrinkWhile(unfolded, failsAlike, eventsMax) : small;
 };

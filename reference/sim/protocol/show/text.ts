@@ -2,7 +2,7 @@
 import { printable } from '#reference/terminal/printable.ts';
 import type { Effect } from '../events.ts';
 import { valueText } from '../json.ts';
-import { replayText } from '../steps.ts';
+import { replayOption } from '../steps.ts';
 import type { World } from '../world.ts';
 import { causeText, effectText, storyOf, type Turn } from './story.ts';
 
@@ -69,15 +69,16 @@ const endLines = ({ endsInTurn, nodes }: World): string[] =>
     ? []
     : nodes.views().map(([node, view]) => `In the end, ${node} shows ${valueText(view)}`);
 
-/** The replay is printed as a string of JavaScript, so that it can be pasted. */
-export const failureText = (world: World): string => {
+/** `advice` has the lines that follow the run. */
+export const failureText = (world: World, advice: readonly string[]): string => {
   const { message, saw, where } = world.broken!;
   return [
     ...`${message}${saw === undefined ? '' : `\nSeen: ${saw}`}`.split('\n'),
     ...(where === undefined ? [] : [`Look at ${where}`]),
     ...traceLines(world),
     ...endLines(world),
-    `replay: '${replayText(world).replaceAll(/['\\]/g, String.raw`\$&`)}'`,
+    ...advice,
+    replayOption(world),
   ]
     .map(printable)
     .join('\n');

@@ -38,3 +38,14 @@ export const pair = (code, more = {}, role = {}) => {
     ...more,
   };
 };
+
+/** A node that does this when it is asked, and ignores any error. */
+export const catching = (deed) => (host) => ({
+  request(_, answer) {
+    try {
+      deed(host, answer);
+    } catch {
+      // A server would log the error, and go on.
+    }
+  },
+});

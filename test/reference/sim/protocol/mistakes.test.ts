@@ -1,7 +1,7 @@
 /** A user's own mistake is named as such: in a node, a law, a field or a replay. */
 import { describe, expect, it } from 'vitest';
 import { explore } from '#reference/library/sim.ts';
-import { election, pair } from './election.ts';
+import { catching, election, pair } from './election.ts';
 
 const cycle = { next: {} };
 cycle.next = cycle;
@@ -10,7 +10,7 @@ const later = async () => {};
 describe('the code of a node', () => {
   it.each([
     ['throws TypeError: Cannot read', (host) => host.stored.count],
-    ['makes a promise', () => void later()],
+    ['makes a promise', () => void later().then(later)],
     ['throws Error: Math.random cannot be used', () => Math.random()],
     ['throws Error: Date.now cannot be used', () => Date.now()],
     ['throws Error: setTimeout cannot be used', () => setTimeout(() => {}, 1)],
@@ -38,6 +38,11 @@ describe('the code of a node', () => {
     expect(text).toContain(`The code of a ${words}`);
     expect(text).toMatch(/\nLook at .*mistakes\.test\.ts:\d+/);
     expect(text).toMatch(/\n> a is asked: \d+/);
+    // A node may catch its own errors, but not those of the simulator.
+    const caught = explore(pair(catching(deed)), { runs: 10 });
+    expect(caught?.text.split('\n')[0]).toBe(
+      words.includes('TypeError') ? undefined : text.split('\n')[0],
+    );
   });
 
   it('is async, and its rejection ends no process', async () => {
@@ -209,6 +214,8 @@ describe('a field', () => {
     ['roles.first.names: expected strings without space', {}, { names: ['a b'] }],
     ['roles.first.mayDie: expected a whole number from 0 to 1', {}, { mayDie: 2 }],
     ['A request to a is no JSON', {}, { request: () => undefined }],
+    ['sometimes: expected an object with a function for each law', { sometimes: [1] }],
+    ['onReport: expected a function', {}, {}, { onReport: true }],
     ['runs: expected', {}, {}, { runs: 0 }],
     ['options: expected only the fields', {}, {}, { run: 5 }],
   ])('%s', (words, more, role?, options?) => {

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { momentsOf } from '#reference/picture/moments.ts';
 import { mermaidOf } from '#reference/picture/mermaid.ts';
 import { callsOf } from '#reference/picture/page/replicas/calls.ts';
-import { replay } from '#reference/sim/protocol/search/search.ts';
+import { replay } from '#reference/sim/protocol/search/replay.ts';
 import { recordingOf } from '#reference/sim/protocol/show/recording.ts';
 import { failureText } from '#reference/sim/protocol/show/text.ts';
 import { parseReplay } from '#reference/sim/protocol/steps.ts';
@@ -75,7 +75,9 @@ it('of a liveness law leaves repeats out, says so, and has the last views', () =
     };
   };
   const world = played(pair(code, { eventually: { never: () => false } }), 'calm');
-  expect(failureText(world)).toMatch(/\(\d+ more events are left out\)\nIn the end, a shows 100\n/);
+  expect(failureText(world, [])).toMatch(
+    /\(\d+ more events are left out\)\nIn the end, a shows 100\n/,
+  );
   const { moments, bad } = momentsOf(recordingOf(world));
   expect(moments.length).toBeLessThan(120);
   expect(moments[bad]).toMatchObject({
@@ -88,6 +90,7 @@ it('the world needs no module of Node.js and no package', async () => {
   const { metafile } = await build({
     entryPoints: [
       'search/search.ts',
+      'show/advice.ts',
       'show/text.ts',
       'show/recording.ts',
       'laws.ts',

@@ -16,7 +16,7 @@ describe('the search', () => {
   it('plays as many runs as its budget says', () => {
     let runs = 0;
     explore(
-      pair(() => ({}), { always: { counted: () => void runs++ } }),
+      pair(() => ({}), { eventually: { counted: () => void runs++ } }),
       { runs: 17 },
     );
     expect(runs).toBe(17);
