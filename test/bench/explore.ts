@@ -24,8 +24,7 @@ const searchFor = (protocols: readonly Protocol[], seed: string, budgetMs: numbe
   );
   for (; !failing && processorMs() - beganMs < budgetMs; runs++)
     failing = searches[runs % searches.length]!.tryRun(runs);
-  const isDoubted = searches.some((search) => search.doubt());
-  return { runs, failing, isDoubted, spentMs: processorMs() - beganMs };
+  return { runs, failing, searches, spentMs: processorMs() - beganMs };
 };
 
 const measureMistake = (sample: Sample, variant: string) => {
@@ -71,7 +70,10 @@ const measureCorrect = (budgetMs: number): Figure[] => {
   const all = SAMPLES.flatMap((sample) =>
     sample.correct.map((variant) => searchFor(sample.protocols(variant), '1', budgetMs)),
   );
-  const alarms = all.filter(({ failing, isDoubted }) => failing || isDoubted).length;
+  const alarms = all.filter(
+    ({ failing, searches }) =>
+      failing ?? searches.some((search) => search.examineWidest() ?? search.doubt()),
+  ).length;
   return [
     { name: `alarms of ${all.length} correct programs`, value: alarms, unit: '', valueMax: 0 },
     { name: '  runs', value: all.reduce((sum, { runs }) => sum + runs, 0), unit: '' },

@@ -7,6 +7,7 @@ import type { Finding } from '#checkpoint';
 import type { ProtocolFault } from '#contracts/protocol.ts';
 import { attempt } from '#reference/sim/protocol/search/attempt.ts';
 import { shrink } from '#reference/sim/protocol/search/shrink.ts';
+import { doubtfulCore } from '#reference/sim/protocol/search/undecided.ts';
 import type { Step } from '#reference/sim/protocol/steps.ts';
 import { World } from '#reference/sim/protocol/world.ts';
 import { quietly } from '../world/hearing.ts';
@@ -34,9 +35,13 @@ export interface RandomRun {
   readonly run: number;
 }
 
-const playRandom = (cluster: Cluster, codeOf: CodeOf, { faults, seed, run }: RandomRun): World =>
-  attempt(subjectOf(cluster, codeOf, faults), String(seed), run, { eventsMax: RUN_EVENTS_MAX })
-    .world;
+/** Plays a random run. If its history is undecided, its core or its repetition stands for it. */
+const playRandom = (cluster: Cluster, codeOf: CodeOf, { faults, seed, run }: RandomRun): World => {
+  const subject = subjectOf(cluster, codeOf, faults);
+  const { world, original } = attempt(subject, String(seed), run, { eventsMax: RUN_EVENTS_MAX });
+  if (!original || world.broken) return world;
+  return doubtfulCore(subject, original, SHRINK_EVENTS_MAX) ?? world;
+};
 
 /** What is wrong with a random run, without a trace. */
 export const findingIn = (

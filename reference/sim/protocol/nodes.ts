@@ -3,6 +3,7 @@
  * (one call of a node's code) at a time.
  */
 import { brokenByCode, Misuse, promiseMisuse } from './broken.ts';
+import { mayKnowIn } from './causality.ts';
 import { chanceOf, seedOf } from './chance.ts';
 import type { Action, Cause, Effect, Event, Message } from './events.ts';
 import { checkedCopy, createHost } from './host.ts';
@@ -33,6 +34,7 @@ export class Nodes {
   readonly events: Event[] = [];
   readonly history: Call[] = [];
   readonly outputs: { node: string; value: unknown; at: number }[] = [];
+  readonly mayKnow = mayKnowIn(this.events);
   /** Grows whenever `history` or `outputs` change. */
   revision = 0;
   nowMs = 0;

@@ -3,7 +3,7 @@ import { Tally } from '../tally.ts';
 import type { Subject, World } from '../world.ts';
 import { attempt, type Attempt } from './attempt.ts';
 import { smallest } from './replay.ts';
-import { openRequestsIn, undecidedCore, undecidedError } from './undecided.ts';
+import { doubtfulCore, openRequestsIn, undecidedError } from './undecided.ts';
 
 /**
  * If a shrunk run has more than `SHORT_STEPS_MAX` steps, the search goes on for `MORE_RUNS` runs, or until
@@ -17,8 +17,8 @@ export class Search {
 
   private readonly subject: Subject;
   private readonly seed: string;
-  /** The most open requests in a run that had to be repeated. */
-  private undecidedOpenMax = 0;
+  /** Of the runs that had to be repeated, the one with the most open requests. */
+  private widest: { readonly world: World; readonly open: number } | undefined;
   /** A run that no budget decides, and that no other run can stand for. */
   private undecidable: World | undefined;
 
@@ -33,16 +33,28 @@ export class Search {
       const failing = this.tryRun(run);
       if (failing) return this.shortest(failing, run, runs);
     }
-    return undefined;
+    const core = this.examineWidest();
+    return core && smallest(core);
   }
 
   /** Plays the run with this number, and returns it if it fails. */
   tryRun(run: number): World | undefined {
     const { world, original } = this.attempt(run);
     this.tally.add(world, original !== undefined);
-    if (world.broken) return world;
     if (world.isUndecided) this.undecidable ??= world;
-    return original && this.examine(original);
+    const open = original ? openRequestsIn(original) : 0;
+    if (original && open > (this.widest?.open ?? 0)) this.widest = { world: original, open };
+    return world.broken && world;
+  }
+
+  /**
+   * Repeating runs with one request at a time would hide a mistake that needs many at once. So the widest of them is
+   * shrunk to a core, which must be decided. Returns the core if it fails.
+   */
+  examineWidest(): World | undefined {
+    const core = this.widest && doubtfulCore(this.subject, this.widest.world);
+    if (core?.isUndecided) this.undecidable = core;
+    return core?.broken && core;
   }
 
   /** The error that says why the runs so far are no pass even if none has failed, if there is such a reason. */
@@ -51,21 +63,7 @@ export class Search {
   }
 
   private attempt(run: number): Attempt {
-    return attempt(this.subject, this.seed, run, { hopelessOpenMax: this.undecidedOpenMax });
-  }
-
-  /**
-   * A repetition with fewer open requests would hide a mistake that needs many. So each undecided run with more of them
-   * than any before is reduced to its core, which must be decided. Returns the core if it fails.
-   */
-  private examine(undecided: World): World | undefined {
-    const open = openRequestsIn(undecided);
-    if (open <= this.undecidedOpenMax) return undefined;
-    this.undecidedOpenMax = open;
-    if (this.undecidable) return undefined;
-    const core = undecidedCore(this.subject, undecided);
-    if (core.isUndecided) this.undecidable = core;
-    return core.broken && core;
+    return attempt(this.subject, this.seed, run, { hopelessOpenMax: this.widest?.open ?? 0 });
   }
 
   /** The shortest of the failing run with this number and the next few that fail in the same way, all shrunk. */

@@ -7,7 +7,7 @@ import type { Step } from '../steps.ts';
 import { playSteps, type World } from '../world.ts';
 
 /** Shrinking ends after this many events in all its runs, because the runs of some protocols are very long. */
-const EVENTS_MAX = 3_000_000;
+export const EVENTS_MAX = 3_000_000;
 
 /** A fault weighs more than a delivery, and `calm` most, because it stands for many steps. */
 const weightOf = (step: Step): number => {
@@ -66,7 +66,7 @@ function* candidates(best: () => World): Generator<readonly Step[]> {
 export const shrinkWhile = (
   world: World,
   isKept: (smaller: World) => boolean,
-  eventsMax = EVENTS_MAX,
+  eventsMax: number,
 ): World => {
   let [best, eventsLeft] = [world, eventsMax];
   for (let before; before !== best;) {
