@@ -2,7 +2,7 @@
 import { brokenLaw } from './broken.ts';
 import { QUICK_STEPS_MAX, withHistoryCheck, type HistoryCheck } from './history-check.ts';
 import type { Nodes } from './nodes.ts';
-import { refuseViews, runOf, viewsOf } from './run.ts';
+import { runOf, runWithViews } from './run.ts';
 import { Sometimes } from './sometimes.ts';
 import { verdictOf } from './verdict.ts';
 import type { Protocol } from '#contracts/protocol.ts';
@@ -60,13 +60,11 @@ export class Judge {
   }
 
   private judge(group: 'always' | 'invariants' | 'eventually', stepsMax: number | undefined): void {
-    const { nodes } = this;
     const laws = this.subject.protocol[group];
     if (!laws) return;
-    const views = group === 'always' ? refuseViews : () => viewsOf(nodes);
     for (const [name, law] of Object.entries(laws)) {
       const check: HistoryCheck = { stepsMax };
-      const run = runOf(nodes, this.isFaultless, views);
+      const run = (group === 'always' ? runOf : runWithViews)(this.nodes, this.isFaultless);
       const verdict = withHistoryCheck(check, () => verdictOf(name, () => law(run)));
       if (typeof verdict === 'object') throw brokenLaw(name, verdict.saw, verdict.thrown);
       if (check.answers !== undefined) this.historyChecks.set(name, check);

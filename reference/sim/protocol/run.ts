@@ -5,33 +5,37 @@ import type { ProtocolRun } from '#contracts/protocol.ts';
 /** Thrown if a property cannot be checked as it is written. That is no failure of a run, so it ends the search. */
 export class Unusable extends TypeError {}
 
-/** The run so far. The lists are copies, so a property may sort them. `views` gives the views, or throws. */
-export const runOf = (
+/** A law in `always` inherits this getter, so that it can still copy its run with a spread. */
+const WITHOUT_VIEWS = {
+  get views(): never {
+    throw new Unusable(
+      'A law in "always" reads views. Move it to "invariants", which may read them.',
+    );
+  },
+};
+
+/** The run so far, without its views. The lists are copies, so a property may sort them. */
+export const runOf = (nodes: Nodes, faultless: boolean): ProtocolRun =>
+  Object.assign(Object.create(WITHOUT_VIEWS) as typeof WITHOUT_VIEWS, {
+    faultless,
+    history: [...nodes.history],
+    outputs: [...nodes.outputs],
+    mayKnow: nodes.mayKnow,
+  });
+
+/** The run so far, with the views of the running nodes. `onViews` is called when a property reads them. */
+export const runWithViews = (
   nodes: Nodes,
   faultless: boolean,
-  views: () => ProtocolRun['views'],
+  onViews?: () => void,
 ): ProtocolRun => ({
-  faultless,
-  history: [...nodes.history],
-  outputs: [...nodes.outputs],
+  ...runOf(nodes, faultless),
   get views() {
-    return views();
+    onViews?.();
+    try {
+      return Object.fromEntries(nodes.views());
+    } catch (error) {
+      throw new Unusable((error as Error).message, { cause: (error as Error).cause });
+    }
   },
-  mayKnow: nodes.mayKnow,
 });
-
-/** The views of the running nodes. */
-export const viewsOf = (nodes: Nodes): ProtocolRun['views'] => {
-  try {
-    return Object.fromEntries(nodes.views());
-  } catch (error) {
-    throw new Unusable((error as Error).message, { cause: (error as Error).cause });
-  }
-};
-
-/** Stands in for the views in a law of `always`, which is not judged again when only a view changes. */
-export const refuseViews = (): never => {
-  throw new Unusable(
-    'A law in "always" reads views. Move it to "invariants", which may read them.',
-  );
-};

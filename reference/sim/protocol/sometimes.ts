@@ -4,7 +4,7 @@
  */
 import { QUICK_STEPS_MAX, withHistoryCheck, type HistoryCheck } from './history-check.ts';
 import type { Nodes } from './nodes.ts';
-import { runOf, viewsOf } from './run.ts';
+import { runWithViews } from './run.ts';
 import { verdictOf, type Objection } from './verdict.ts';
 import type { Laws, ProtocolRun } from '#contracts/protocol.ts';
 
@@ -25,10 +25,7 @@ export class Sometimes {
   judge(isFaultless: boolean, hasNews: boolean): void {
     for (const [name, law] of this.laws) {
       if (this.held.has(name) || !(hasNews || this.viewReaders.has(name))) continue;
-      const run = runOf(this.nodes, isFaultless, () => {
-        this.viewReaders.add(name);
-        return viewsOf(this.nodes);
-      });
+      const run = runWithViews(this.nodes, isFaultless, () => this.viewReaders.add(name));
       const check: HistoryCheck = { stepsMax: QUICK_STEPS_MAX };
       const verdict = withHistoryCheck(check, () => verdictOf(name, () => law(run)));
       if (typeof verdict === 'object') {

@@ -26,11 +26,11 @@ const groupAdvice = (world: World): string[] => {
   const { law } = world.broken!;
   if (!Object.hasOwn(always, law)) return [];
   const moved = { always: undefined, invariants: undefined, eventually: { [law]: always[law]! } };
-  if (!passesWith(world, moved)) return [];
-  return [
-    'A law in "always" must hold after every handler. This one holds again later.',
-    'If it is only about the end of a run, move it to "eventually".',
-  ];
+  const move = 'If it is only about the end of a run, move it to "eventually".';
+  if (world.steps.length === 0) return ['A law in "always" must hold from the start.', move];
+  return passesWith(world, moved)
+    ? ['A law in "always" must hold after every handler. This one holds again later.', move]
+    : [];
 };
 
 const timerAdvice = (world: World): string[] => {

@@ -46,6 +46,13 @@ describe('a law in always', () => {
     expect(explore(pair(careless, { eventually: laws }), { runs: 50 })).toBeUndefined();
   });
 
+  it('must hold before the first request too', () => {
+    const always = { busy: (run) => holders(run) > 0 };
+    const failure = explore(pair(careless, { always }));
+    expect(failure.text).toMatch(/must hold from the start.*move it to "eventually"/s);
+    expect(explore(pair(careless, { always }), { replay: failure.replay }).law).toBe('busy');
+  });
+
   it('is not sent there if it stays broken', () => {
     expect(explore(election('never')).text).not.toContain('eventually');
   });
@@ -67,7 +74,7 @@ describe('a law in always', () => {
 
   it.each([
     ['alone', (law) => law],
-    ['inside another law', (law) => (run) => law({ history: run.history })],
+    ['inside another law', (law) => (run) => law({ ...run, history: run.history })],
   ])('that is linearizable, %s, checks the history once', (_, wrap) => {
     let selected = 0;
     const always = { atomic: wrap(linearizable(COUNTER, () => ++selected > 0)) };
