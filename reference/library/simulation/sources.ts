@@ -35,7 +35,11 @@ const clocks = (): Source[] => [
     object: performance,
     functions: ['mark', 'measure', 'toJSON', 'timerify', 'eventLoopUtilization'],
   },
-  { name: 'performance', object: Performance.prototype, getters: ['timeOrigin', 'nodeTiming'] },
+  {
+    name: 'performance',
+    object: perfHooks.Performance.prototype,
+    getters: ['timeOrigin', 'nodeTiming'],
+  },
   {
     object: perfHooks,
     functions: ['PerformanceMark', 'timerify', 'eventLoopUtilization', 'monitorEventLoopDelay'],

@@ -15,7 +15,7 @@ const careless = (host) => {
   const held = new Set();
   return {
     request(number) {
-      host.emit(+1);
+      host.emit(1);
       held.add(number);
       host.setTimer(`release ${number}`, 100);
     },

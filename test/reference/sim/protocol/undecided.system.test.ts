@@ -52,7 +52,7 @@ describe('a store that confirms a batch', () => {
       const read = history.find(({ last }) => last)?.response;
       return !read || read.output.length === history.length - 1;
     };
-    const always = { ...protocol.always, kept };
+    const always = { atomic: linearizable(LIST), kept };
     expect(explore({ ...protocol, always }, { replay }).law).toBe('kept');
   });
 });
