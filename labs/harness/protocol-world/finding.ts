@@ -42,8 +42,8 @@ const forbiddenFinding = (
 /** A law of the lab has thrown, or cannot decide a run. That is no mistake of the learner. */
 export class LawDefect extends Error {}
 
-const undecidedText = (world: World): string =>
-  `a history with ${counted(openRequestsIn(world), 'open request')} is undecided: ask for fewer at once, or lower openRequestsMax`;
+const undecidedText = ({ nodes }: World): string =>
+  `a history with ${counted(openRequestsIn(nodes.history), 'open request')} is undecided: ask for fewer at once, or lower openRequestsMax`;
 
 /**
  * Names every role that has taken part, beginning with the role of `node`. No role can be ruled out by replacing it

@@ -7,7 +7,7 @@ import type { Finding } from '#checkpoint';
 import type { ProtocolFault } from '#contracts/protocol.ts';
 import { attempt } from '#reference/sim/protocol/search/attempt.ts';
 import { shrink } from '#reference/sim/protocol/search/shrink.ts';
-import { doubtfulCore } from '#reference/sim/protocol/search/undecided.ts';
+import { doubtfulCore, openRequestsIn } from '#reference/sim/protocol/search/undecided.ts';
 import type { Step } from '#reference/sim/protocol/steps.ts';
 import { World } from '#reference/sim/protocol/world.ts';
 import { quietly } from '../world/hearing.ts';
@@ -26,6 +26,8 @@ import { subjectOf, type CodeOf } from './subject.ts';
 const RUN_EVENTS_MAX = 2_000;
 /** The most events that each phase of shrinking plays. They take a fraction of the time limit of one input. */
 const SHRINK_EVENTS_MAX = 80_000;
+/** The quick check can try all orders of this many requests, so a mistake that needs no more shows in other runs. */
+const CONCURRENT_REQUESTS_MAX = 6;
 
 export interface RandomRun {
   readonly cluster: string;
@@ -35,11 +37,17 @@ export interface RandomRun {
   readonly run: number;
 }
 
-/** Plays a random run. If its history is undecided, its core or its repetition stands for it. */
+/**
+ * Plays a random run. If its history is undecided, its repetition or its core stands for it. The time limit of one
+ * input has no room for a larger budget.
+ */
 const playRandom = (cluster: Cluster, codeOf: CodeOf, { faults, seed, run }: RandomRun): World => {
   const subject = subjectOf(cluster, codeOf, faults);
-  const { world, original } = attempt(subject, String(seed), run, { eventsMax: RUN_EVENTS_MAX });
+  const options = { eventsMax: RUN_EVENTS_MAX, hopelessOpenMax: Infinity };
+  const { world, original } = attempt(subject, String(seed), run, options);
   if (!original || world.broken) return world;
+  const answered = original.nodes.history.filter(({ response }) => response);
+  if (openRequestsIn(answered) <= CONCURRENT_REQUESTS_MAX) return world;
   return doubtfulCore(subject, original, SHRINK_EVENTS_MAX) ?? world;
 };
 

@@ -51,7 +51,7 @@ const withCoarseTimers = (host: ProtocolHost): ProtocolHost => ({
 });
 
 /** The budget for checking the history of a schedule. It takes a fraction of the time limit of one input. */
-const STEPS_MAX = 500_000;
+const STEPS_MAX = 100_000;
 
 export const subjectOf = (
   cluster: Cluster,

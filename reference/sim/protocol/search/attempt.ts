@@ -3,7 +3,7 @@ import { chanceOf, seedOf } from '../chance.ts';
 import { QUICK_STEPS_MAX } from '../history-check.ts';
 import { World, type Subject } from '../world.ts';
 import { Scheduler } from './scheduler.ts';
-import { openRequestsIn } from './undecided.ts';
+import { openRequestsIn, withLeastBudget } from './undecided.ts';
 
 /** The checker's budget for a history that the quick check has left undecided. */
 const LARGER_STEPS_MAX = 200_000;
@@ -29,13 +29,16 @@ export const attempt = (
   run: number,
   { eventsMax = Infinity, hopelessOpenMax = 0 }: AttemptOptions = {},
 ): Attempt => {
-  const play = (stepsMax: number | undefined, unansweredMax = Infinity): World => {
+  const play = (budgeted: Subject, unansweredMax = Infinity): World => {
     const chance = chanceOf(seedOf(seed, run));
-    const world = new World({ ...subject, stepsMax }, Math.floor(chance() * 1_000));
+    const world = new World(budgeted, Math.floor(chance() * 1_000));
     return world.play(() => new Scheduler(world, chance, run, unansweredMax).drive(eventsMax));
   };
-  const original = play(QUICK_STEPS_MAX);
+  const original = play({ ...subject, stepsMax: QUICK_STEPS_MAX });
   if (!original.isUndecided) return { world: original };
-  const whole = openRequestsIn(original) > hopelessOpenMax ? play(LARGER_STEPS_MAX) : original;
-  return whole.isUndecided ? { world: play(subject.stepsMax, 1), original } : { world: whole };
+  if (openRequestsIn(original.nodes.history) > hopelessOpenMax) {
+    const world = play({ ...subject, stepsMax: LARGER_STEPS_MAX });
+    if (!world.isUndecided) return { world };
+  }
+  return { world: withLeastBudget(subject, (budgeted) => play(budgeted, 1)), original };
 };

@@ -42,7 +42,7 @@ export class Search {
     const { world, original } = this.attempt(run);
     this.tally.add(world, original !== undefined);
     if (world.isUndecided) this.undecidable ??= world;
-    const open = original ? openRequestsIn(original) : 0;
+    const open = original ? openRequestsIn(original.nodes.history) : 0;
     if (original && open > (this.widest?.open ?? 0)) this.widest = { world: original, open };
     return world.broken && world;
   }

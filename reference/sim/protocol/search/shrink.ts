@@ -62,20 +62,20 @@ function* candidates(best: () => World): Generator<readonly Step[]> {
   }
 }
 
-/** Shrinks a run for as long as it has the property `isKept`. */
+/** Shrinks a run for as long as it has the property `isKept`. Takes the events that it plays from `budget`. */
 export const shrinkWhile = (
   world: World,
   isKept: (smaller: World) => boolean,
-  eventsMax: number,
+  budget: { events: number },
 ): World => {
-  let [best, eventsLeft] = [world, eventsMax];
+  let best = world;
   for (let before; before !== best;) {
     before = best;
     for (const steps of candidates(() => best)) {
-      if (eventsLeft <= 0) return best;
+      if (budget.events <= 0) return best;
       if (weigh(steps) >= weigh(best.steps)) continue;
       const played = playSteps(world.subject, { seed: world.seed, steps });
-      eventsLeft -= played.nodes.events.length;
+      budget.events -= played.nodes.events.length;
       if (isKept(played) && weigh(played.steps) < weigh(best.steps)) best = played;
     }
   }
@@ -85,10 +85,10 @@ export const shrinkWhile = (
 export const shrink = (failing: World, eventsMax = EVENTS_MAX): World => {
   const { subject, seed } = failing;
   const failsAlike = ({ broken }: World): boolean => failing.broken!.isSameAs(broken);
-  const small = shrinkWhile(failing, failsAlike, eventsMax);
+  const small = shrinkWhile(failing, failsAlike, { events: eventsMax });
   const needsCalm = !small.endsInTurn || small.broken!.law === COMES_TO_REST;
   if (needsCalm || small.steps.at(-1)?.verb !== 'calm') return small;
   // A safety property that is violated after the faults needs only a few of the messages that `calm` delivers.
   const unfolded = playSteps(subject, { seed, steps: playSteps(subject, small, true).singleSteps });
-  return failsAlike(unfolded) ? shrinkWhile(unfolded, failsAlike, eventsMax) : small;
+  return failsAlike(unfolded) ? shrinkWhile(unfolded, failsAlike, { events: eventsMax }) : small;
 };

@@ -46,7 +46,7 @@ it('repeats an undecided random run with one request at a time, and judges that'
 
 it('does not let repetitions hide a mistake that needs many open requests', () => {
   const search = { faults: [], runs: 40 };
-  expect(findingsOf((batch) => batch.slice(0, 7), { search })).toContain('not-linearizable');
+  expect(findingsOf((batch) => batch.slice(0, 6), { search })).toContain('not-linearizable');
   expect(() => findingsOf((batch) => batch.slice(0, 10), { search })).toThrow('11 open requests');
 });
 
