@@ -5,17 +5,23 @@
 import { counted, someOf } from '#reference/terminal/printable.ts';
 import { QUICK_STEPS_MAX } from '../history-check.ts';
 import { playSteps, type World } from '../world.ts';
-import type { Protocol } from '#contracts/protocol.ts';
+import type { Laws, ProtocolRun } from '#contracts/protocol.ts';
 
 const TIMERS_SHOWN_MAX = 4;
 /** The factor by which `settleMs` is raised to see whether the nodes only need more time. */
 const SETTLE_FACTOR = 10;
 
-/** Whether the run passes if these fields of the protocol are changed, and its faults end. */
-const passesWith = ({ subject, seed, steps }: World, change: Partial<Protocol>): boolean => {
+/** Whether this law alone holds at the end of the run, if its faults end and the nodes get `settleMs`. */
+const holdsAtEnd = (
+  { subject, seed, steps }: World,
+  law: Laws<ProtocolRun>[string],
+  settleMs: number,
+): boolean => {
+  const { roles, faults, drift } = subject.protocol;
+  const protocol = { roles, faults, drift, settleMs, eventually: { law } };
   const ending = steps.at(-1)?.verb === 'calm' ? [] : [{ verb: 'calm', down: [] } as const];
   const { broken, isUndecided } = playSteps(
-    { ...subject, stepsMax: QUICK_STEPS_MAX, protocol: { ...subject.protocol, ...change } },
+    { ...subject, stepsMax: QUICK_STEPS_MAX, protocol },
     { seed, steps: [...steps, ...ending] },
   );
   return !broken && !isUndecided;
@@ -25,10 +31,9 @@ const groupAdvice = (world: World): string[] => {
   const { always = {} } = world.subject.protocol;
   const { law } = world.broken!;
   if (!Object.hasOwn(always, law)) return [];
-  const moved = { always: undefined, invariants: undefined, eventually: { [law]: always[law]! } };
   const move = 'If it is only about the end of a run, move it to "eventually".';
   if (world.steps.length === 0) return ['A law in "always" must hold from the start.', move];
-  return passesWith(world, moved)
+  return holdsAtEnd(world, always[law]!, world.settleMs)
     ? ['A law in "always" must hold after every handler. This one holds again later.', move]
     : [];
 };
@@ -49,8 +54,11 @@ const timerAdvice = (world: World): string[] => {
   const more = lines.splice(TIMERS_SHOWN_MAX).length;
   if (more > 0) lines.push(`${counted(more, 'more timer is', 'more timers are')} due no later.`);
   const longerMs = SETTLE_FACTOR * settleMs;
-  if (passesWith(world, { settleMs: longerMs }))
-    return [...lines, `With settleMs: ${longerMs} instead of ${settleMs}, this run passes.`];
+  if (holdsAtEnd(world, world.subject.protocol.eventually![world.broken!.law]!, longerMs))
+    return [
+      ...lines,
+      `With settleMs: ${longerMs} instead of ${settleMs}, the law holds in this run.`,
+    ];
   return settleMs + timers[0]!.leftMs > longerMs
     ? [...lines, `If the nodes need that time, raise settleMs, which is ${settleMs}.`]
     : [...lines, `This run also fails with settleMs: ${longerMs} instead of ${settleMs}.`];

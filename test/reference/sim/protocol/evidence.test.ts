@@ -99,9 +99,22 @@ describe('a timer that is still due', () => {
 
   it('is named, with a settleMs that passes', () => {
     expect(textOf(slow(25_000))).toContain(
-      'The timer "retry" of a is still due, within 15 s.\nWith settleMs: 100000 instead of 10000, this run passes.',
+      'The timer "retry" of a is still due, within 15 s.\nWith settleMs: 100000 instead of 10000, the law holds in this run.',
     );
     expect(textOf(slow(25_000), { settleMs: 100_000 })).toBeUndefined();
+  });
+
+  it('is not cleared of blame because the history of the longer run is undecided', () => {
+    const bulky = {
+      initial: 0,
+      step: () => ({ state: 0, output: 'ok' }),
+      key: () => ' '.repeat(400_000),
+    };
+    const always = { atomic: linearizable(bulky) };
+    const { text } = explore(pair(slow(25_000), { always, eventually: { answered } }), {
+      replay: 'v1 0; ask a 1; ask a 2; calm',
+    });
+    expect(text).toContain('With settleMs: 100000 instead of 10000');
   });
 
   it('is named if it is due much later', () => {
