@@ -36,10 +36,22 @@ export type Action =
   | { readonly on: 'store' | 'emit'; readonly value: unknown }
   | { readonly on: 'answer'; readonly value: unknown; readonly invokedAt: number };
 
+/** An action that a node asks for. It does not happen if the node crashes first. */
+export type Intent =
+  | { readonly on: 'send'; readonly to: string; readonly value: unknown }
+  | { readonly on: 'store' | 'emit' | 'answer'; readonly value: unknown };
+
+/** A crash within a turn. */
+export interface Crash {
+  readonly on: 'crash';
+  /** The first action of the turn that did not happen. Undefined if the turn had no more actions. */
+  prevented?: Intent;
+}
+
 /** A result of a turn. Only a run that is shown records a changed `view`, and what the code of a lab prints. */
 export type Effect =
   | Action
-  | { readonly on: 'crash' }
+  | Crash
   | { readonly on: 'view'; readonly value: unknown }
   | { readonly on: 'print'; readonly text: string };
 

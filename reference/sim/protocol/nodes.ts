@@ -5,7 +5,7 @@
 import { brokenByCode, Misuse, promiseMisuse } from './broken.ts';
 import { mayKnowIn } from './causality.ts';
 import { chanceOf, seedOf } from './chance.ts';
-import type { Action, Cause, Effect, Event, Message } from './events.ts';
+import type { Action, Cause, Crash, Effect, Event, Intent, Message } from './events.ts';
 import { checkedCopy, createHost } from './host.ts';
 import { copyIfAny, copyOf } from './json.ts';
 import { Member, type Call } from './member.ts';
@@ -19,6 +19,16 @@ export type Trap = (member: Member, done: readonly Action['on'][], next: Action[
 
 /** Calls the code of a node, and may return its result. It may throw a `Misuse` for what only the platform can see. */
 export type Caller = (code: () => unknown) => unknown;
+
+/** The call of a node's code that is running now. */
+interface Turn {
+  readonly member: Member;
+  /** The index of the event that has caused it. */
+  readonly at: number;
+  readonly done: Action['on'][];
+  misuse?: Misuse;
+  crash?: Crash;
+}
 
 const handlersOf = (value: unknown): ProtocolHandlers => {
   if (typeof (value as Partial<ProtocolHandlers> | undefined)?.receive === 'function')
@@ -44,7 +54,7 @@ export class Nodes {
   private readonly seed: number;
   private readonly call: Caller;
   private readonly serials: number[] = [];
-  private turn: { member: Member; at: number; done: Action['on'][]; misuse?: Misuse } | undefined;
+  private turn: Turn | undefined;
 
   constructor(protocol: Protocol, seed: number, call: Caller) {
     [this.protocol, this.seed, this.call] = [protocol, seed, call];
@@ -82,14 +92,15 @@ export class Nodes {
         isLive: () => this.isLive(member, crashes),
         nowMs: () => this.nowMs,
         watched: (method) => this.watched(method),
-        send: (to, body) => this.act(member, crashes, 'send', () => this.send(name, to, body)),
+        send: (to, value) =>
+          this.act(member, crashes, { on: 'send', to, value }, () => this.send(name, to, value)),
         store: (value) =>
-          this.act(member, crashes, 'store', () => {
+          this.act(member, crashes, { on: 'store', value }, () => {
             member.disk = value;
             this.note(name, { on: 'store', value });
           }),
         emit: (value) =>
-          this.act(member, crashes, 'emit', () => {
+          this.act(member, crashes, { on: 'emit', value }, () => {
             const at = this.note(name, { on: 'emit', value });
             this.outputs.push({ node: name, value: copyOf(value), at });
             this.revision++;
@@ -107,7 +118,7 @@ export class Nodes {
   }
 
   stop(member: Member): void {
-    this.crash(member, 'stop');
+    this.crash(member, { on: 'stop' });
   }
 
   /** A message to a node that is down is lost. */
@@ -138,7 +149,7 @@ export class Nodes {
     const answer = (result: unknown): void => {
       if (call.response) throw new Misuse('answers one request twice');
       const value = result === undefined ? undefined : checkedCopy(result, 'gives an answer');
-      this.act(member, crashes, 'answer', () => {
+      this.act(member, crashes, { on: 'answer', value }, () => {
         const at = this.note(node, { on: 'answer', value, invokedAt });
         call.response = { output: copyIfAny(value), at };
         this.revision++;
@@ -202,23 +213,23 @@ export class Nodes {
   }
 
   /** After a crash the handler runs on to its end, but without effect. */
-  private act(member: Member, crashes: number, action: Action['on'], perform: () => void): void {
+  private act(member: Member, crashes: number, intent: Intent, perform: () => void): void {
     const isLive = this.isLive(member, crashes);
-    const { done } = this.turn!;
-    if (done.length >= ACTIONS_MAX)
+    const turn = this.turn!;
+    if (turn.done.length >= ACTIONS_MAX)
       throw new Misuse(`takes more than ${ACTIONS_MAX} actions in one handler`);
-    const isTrapped = isLive && done.length > 0 && this.trap?.(member, done, action);
-    done.push(action);
-    if (!isLive) return;
-    if (!isTrapped) perform();
-    if (!isTrapped && --member.actionsLeft > 0) return;
-    this.crash(member, 'crash');
+    const isTrapped = isLive && turn.done.length > 0 && this.trap?.(member, turn.done, intent.on);
+    turn.done.push(intent.on);
+    if (isLive && !isTrapped) perform();
+    else if (turn.crash) turn.crash.prevented ??= intent;
+    if (isTrapped || (isLive && --member.actionsLeft <= 0))
+      this.crash(member, (turn.crash = { on: 'crash', ...(isTrapped && { prevented: intent }) }));
   }
 
-  private crash(member: Member, on: 'stop' | 'crash'): void {
+  private crash(member: Member, what: Crash | { on: 'stop' }): void {
     if (member.open.length > 0) this.revision++;
     member.crash();
-    this.note(member.name, { on });
+    this.note(member.name, what);
   }
 
   private send(from: string, to: string, body: unknown): void {
