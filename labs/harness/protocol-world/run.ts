@@ -3,6 +3,7 @@ import type { Finding, TraceLine } from '#checkpoint';
 import type { Laws, ProtocolCall, ProtocolRun } from '#contracts/protocol.ts';
 import type { Recording } from '#reference/picture/recording.ts';
 import { recordingOf } from '#reference/sim/protocol/show/recording.ts';
+import { frozenValueOf } from '#reference/sim/protocol/snapshot.ts';
 import { World, type Subject } from '#reference/sim/protocol/world.ts';
 import { quietly, textOf, whileHearing } from '../world/hearing.ts';
 import type { Cluster } from './cluster.ts';
@@ -53,7 +54,7 @@ export const costsOf = ({ nodes: { events, history, members } }: World): Costs =
     messages: sent.length,
     sentBytes: sent.map(bytesOf).reduce((sum, bytes) => sum + bytes, 0),
     stores: events.filter(({ what }) => what.on === 'store').length,
-    diskBytes: Math.max(...members.map(({ disk }) => bytesOf(disk))),
+    diskBytes: Math.max(...members.map(({ disk }) => bytesOf(frozenValueOf(disk)))),
     answered,
     answerMs: answered.map(
       (call) => events[call.response!.at]!.atMs - events[call.invokedAt]!.atMs,

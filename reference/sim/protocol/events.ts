@@ -30,7 +30,10 @@ export type Cause =
   | { readonly on: 'timer'; readonly name: string }
   | { readonly on: 'clock'; readonly aheadMs: number; readonly rate: number };
 
-/** What a node does in its turn. A crash can come between any two actions. */
+/**
+ * What a node does in its turn. A crash can come between any two actions. Only a run that is shown records the value of
+ * a `store`.
+ */
 export type Action =
   | { readonly on: 'send'; readonly message: Message }
   | { readonly on: 'store' | 'emit'; readonly value: unknown }

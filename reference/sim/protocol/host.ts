@@ -4,8 +4,9 @@
  */
 import { Misuse } from './broken.ts';
 import type { Chance } from './chance.ts';
-import { copyIfAny, copyOf, NoJson } from './json.ts';
+import { copyOf } from './copy.ts';
 import type { Member } from './member.ts';
+import { frozenValueOf, NoJson, snapshotOf, type Snapshot } from './snapshot.ts';
 import type { Protocol, ProtocolHost } from '#contracts/protocol.ts';
 
 /** The longest delay of a timer. As for `setTimeout`, it is almost 25 days. */
@@ -16,7 +17,7 @@ export interface Effects {
   /** Whether the node still runs. Throws if it is not the node's turn. */
   isLive(): boolean;
   send(to: string, body: unknown): void;
-  store(value: unknown): void;
+  store(state: Snapshot): void;
   emit(value: unknown): void;
   nowMs(): number;
   /** Wraps a method of the host, so that the node cannot hide its `Misuse` by catching it. */
@@ -25,16 +26,22 @@ export interface Effects {
   ) => (...given: Given) => Result;
 }
 
-/** A copy of a node's data. `deed` says what the node does with it: `sends a message`. */
-export const checkedCopy = (value: unknown, deed: string): unknown => {
+/** A snapshot of a node's data. `deed` says what the node does with it: `sends a message`. */
+export const checkedSnapshot = (value: unknown, deed: string): Snapshot => {
   try {
-    return copyOf(value);
+    return snapshotOf(value);
   } catch (error) {
     if (!(error instanceof NoJson)) throw error;
     throw new Misuse(
       `${deed} that is no JSON: ${error.reason}. Use plain objects, arrays, strings, finite numbers, booleans and null`,
     );
   }
+};
+
+/** Like `checkedSnapshot`, but returns a copy. */
+export const checkedCopy = (value: unknown, deed: string): unknown => {
+  checkedSnapshot(value, deed);
+  return copyOf(value);
 };
 
 const unknownName = (deed: string, name: unknown, kind: string, known: readonly string[]): Misuse =>
@@ -52,7 +59,7 @@ export const createHost = (
   const { watched } = effects;
   return {
     self: member.name,
-    stored: copyIfAny(member.disk),
+    stored: copyOf(frozenValueOf(member.disk)),
     nodes: watched((role) => {
       if (role === undefined) return [...names];
       if (Object.hasOwn(roles, role)) return [...roles[role]!.names];
@@ -62,7 +69,7 @@ export const createHost = (
       if (!names.includes(to)) throw unknownName('sends to', to, 'node', names);
       effects.send(to, checkedCopy(message, 'sends a message'));
     }),
-    store: watched((state) => effects.store(checkedCopy(state, 'stores a state'))),
+    store: watched((state) => effects.store(checkedSnapshot(state, 'stores a state'))),
     emit: watched((output) => effects.emit(checkedCopy(output, 'emits an output'))),
     setTimer: watched((name, delayMs) => {
       if (
@@ -78,7 +85,11 @@ export const createHost = (
     cancelTimer: watched((name) => {
       if (effects.isLive()) member.timers.delete(name);
     }),
-    now: () => member.clockAt(effects.nowMs()),
+    now() {
+      // A view that reads the clock changes without a turn.
+      member.viewUntilMs = Math.min(member.viewUntilMs, effects.nowMs());
+      return member.clockAt(effects.nowMs());
+    },
     random: watched(() => {
       // A view must not draw a number, because only some runs call it.
       effects.isLive();

@@ -1,55 +1,6 @@
-/** Copies a node's data as JSON would, and formats it as short text, for `explore`, the simulator for any protocol. */
+/** Formats a node's data as short text, for `explore`, the simulator for any protocol. */
 
-const DEPTH_MAX = 100;
 const TEXT_LENGTH_MAX = 200;
-
-/** A value that JSON would not bring back as it is. `JSON.stringify` would silently write `{}` for a `Set`. */
-export class NoJson extends Error {
-  readonly path: (string | number)[] = [];
-
-  /** The problem in words, such as `votes is an instance of Set`. */
-  get reason(): string {
-    if (this.path.length > DEPTH_MAX) return `it has a cycle, or more than ${DEPTH_MAX} levels`;
-    return `${this.path.join('.') || 'it'} is ${this.message}`;
-  }
-}
-
-const copyPart = (key: string | number, part: unknown, depth: number): unknown => {
-  try {
-    return copyOf(part, depth + 1);
-  } catch (error) {
-    if (error instanceof NoJson) error.path.unshift(key);
-    throw error;
-  }
-};
-
-/** A deep copy. Fields that are undefined are left out, and read the same afterwards. Throws `NoJson`. */
-export const copyOf = (value: unknown, depth = 0): unknown => {
-  if (typeof value === 'string' || typeof value === 'boolean' || value === null) return value;
-  // JSON has no negative zero.
-  if (typeof value === 'number' && Number.isFinite(value)) return value + 0;
-  if (typeof value === 'number' || value === undefined) throw new NoJson(String(value));
-  if (typeof value !== 'object' || depth > DEPTH_MAX) throw new NoJson(`a ${typeof value}`);
-  if (Array.isArray(value)) {
-    const items = [];
-    for (let at = 0; at < value.length; at++) items.push(copyPart(at, value[at], depth));
-    return items;
-  }
-  // A sandbox has an `Object.prototype` of its own.
-  const prototype = Object.getPrototypeOf(value) as object | null;
-  if (prototype !== Object.prototype && prototype && Object.getPrototypeOf(prototype))
-    throw new NoJson(`an instance of ${value.constructor.name}`);
-  const copy: Record<string, unknown> = { ...value };
-  for (const key in copy) {
-    const part = copy[key];
-    if (part === undefined) delete copy[key];
-    else if (typeof part !== 'string') copy[key] = copyPart(key, part, depth);
-  }
-  return copy;
-};
-
-/** Like `copyOf`, but also accepts undefined, because an answer, a view or a disk may be undefined. */
-export const copyIfAny = (value: unknown): unknown => (value === undefined ? value : copyOf(value));
 
 export const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);

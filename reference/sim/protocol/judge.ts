@@ -1,10 +1,9 @@
 /** Decides when the properties ("laws") of a protocol are judged in one run of `explore`, and keeps the results. */
 import { brokenLaw } from './broken.ts';
-import { QUICK_STEPS_MAX, withHistoryCheck, type HistoryCheck } from './history-check.ts';
+import { QUICK_STEPS_MAX, type HistoryCheck } from './history-check.ts';
+import { lawsOf, type Law } from './law.ts';
 import type { Nodes } from './nodes.ts';
-import { runOf, runWithViews } from './run.ts';
 import { Sometimes } from './sometimes.ts';
-import { verdictOf } from './verdict.ts';
 import type { Protocol } from '#contracts/protocol.ts';
 
 /** A protocol, and how its laws are judged. */
@@ -25,12 +24,17 @@ export class Judge {
 
   private readonly subject: Judging;
   private readonly nodes: Nodes;
+  private readonly invariants: readonly Law[];
+  private readonly always: readonly Law[];
   /** The revision of history and outputs that was judged last. */
   private revision = -1;
 
   constructor(subject: Judging, nodes: Nodes) {
     [this.subject, this.nodes] = [subject, nodes];
-    this.sometimes = new Sometimes(subject.protocol.sometimes ?? {}, nodes);
+    const { invariants, always, sometimes } = subject.protocol;
+    this.invariants = lawsOf(invariants, nodes, true);
+    this.always = lawsOf(always, nodes, false);
+    this.sometimes = new Sometimes(lawsOf(sometimes, nodes, true));
   }
 
   /** The name of a law whose history the checker could not decide. */
@@ -42,32 +46,30 @@ export class Judge {
   afterTurn(): void {
     const hasNews = this.revision !== this.nodes.revision;
     this.revision = this.nodes.revision;
-    this.judge('invariants', QUICK_STEPS_MAX);
-    if (hasNews && !this.subject.judgesAlwaysOnce) this.judge('always', 0);
+    this.judge(this.invariants, QUICK_STEPS_MAX);
+    if (hasNews && !this.subject.judgesAlwaysOnce) this.judge(this.always, 0);
     this.sometimes.judge(this.isFaultless, hasNews);
   }
 
   /** Like `afterTurn`, for the end of a run. Only now is a history checked with the whole budget. */
   safetyAtEnd(): void {
-    if (this.undecidedLaw !== undefined) this.judge('invariants', this.subject.stepsMax);
-    this.judge('always', this.subject.stepsMax);
+    if (this.undecidedLaw !== undefined) this.judge(this.invariants, this.subject.stepsMax);
+    this.judge(this.always, this.subject.stepsMax);
     this.sometimes.judge(this.isFaultless, true);
   }
 
   /** Throws `Broken` for the first liveness property that is violated now. */
   liveness(): void {
-    this.judge('eventually', this.subject.stepsMax);
+    const { protocol, stepsMax } = this.subject;
+    this.judge(lawsOf(protocol.eventually, this.nodes, true), stepsMax);
   }
 
-  private judge(group: 'always' | 'invariants' | 'eventually', stepsMax: number | undefined): void {
-    const laws = this.subject.protocol[group];
-    if (!laws) return;
-    for (const [name, law] of Object.entries(laws)) {
+  private judge(laws: readonly Law[], stepsMax: number | undefined): void {
+    for (const law of laws) {
       const check: HistoryCheck = { stepsMax };
-      const run = (group === 'always' ? runOf : runWithViews)(this.nodes, this.isFaultless);
-      const verdict = withHistoryCheck(check, () => verdictOf(name, () => law(run)));
-      if (typeof verdict === 'object') throw brokenLaw(name, verdict.saw, verdict.thrown);
-      if (check.answers !== undefined) this.historyChecks.set(name, check);
+      const verdict = law.verdict(this.isFaultless, check);
+      if (typeof verdict === 'object') throw brokenLaw(law.name, verdict.saw, verdict.thrown);
+      if (check.answers !== undefined) this.historyChecks.set(law.name, check);
     }
   }
 }

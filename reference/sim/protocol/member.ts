@@ -3,6 +3,7 @@
  * same `Member` stands for the node across its crashes.
  */
 import type { Message } from './events.ts';
+import type { Snapshot } from './snapshot.ts';
 import type { ProtocolCall, ProtocolHandlers, ProtocolRole } from '#contracts/protocol.ts';
 
 export type Call = { -readonly [Field in keyof ProtocolCall]: ProtocolCall[Field] };
@@ -18,7 +19,11 @@ export class Member {
   readonly delivered: Message[] = [];
   /** The handlers of the running node. Undefined while the node is down. */
   handlers: ProtocolHandlers | undefined;
-  disk: unknown;
+  disk: Snapshot | undefined;
+  /** The view that was read last. */
+  view: Snapshot | undefined;
+  /** The last time at which `view` is valid. The node's next turn sets it to -1. */
+  viewUntilMs = -1;
   crashes = 0;
   /** The node crashes after this many more actions. */
   actionsLeft = Infinity;

@@ -5,10 +5,11 @@
 import { brokenByCode, Misuse, promiseMisuse } from './broken.ts';
 import { mayKnowIn } from './causality.ts';
 import { chanceOf, seedOf } from './chance.ts';
+import { copyOf } from './copy.ts';
 import type { Action, Cause, Crash, Effect, Event, Intent, Message } from './events.ts';
-import { checkedCopy, createHost } from './host.ts';
-import { copyIfAny, copyOf } from './json.ts';
+import { checkedCopy, checkedSnapshot, createHost } from './host.ts';
 import { Member, type Call } from './member.ts';
+import { frozenValueOf } from './snapshot.ts';
 import type { Protocol, ProtocolHandlers } from '#contracts/protocol.ts';
 
 /** More actions than this in one turn count as an endless loop. */
@@ -53,11 +54,12 @@ export class Nodes {
   private readonly protocol: Protocol;
   private readonly seed: number;
   private readonly call: Caller;
+  private readonly isShown: boolean;
   private readonly serials: number[] = [];
   private turn: Turn | undefined;
 
-  constructor(protocol: Protocol, seed: number, call: Caller) {
-    [this.protocol, this.seed, this.call] = [protocol, seed, call];
+  constructor(protocol: Protocol, seed: number, call: Caller, isShown: boolean) {
+    [this.protocol, this.seed, this.call, this.isShown] = [protocol, seed, call, isShown];
     this.members = Object.values(protocol.roles).flatMap((role) =>
       role.names.map((name) => new Member(name, role)),
     );
@@ -94,11 +96,16 @@ export class Nodes {
         watched: (method) => this.watched(method),
         send: (to, value) =>
           this.act(member, crashes, { on: 'send', to, value }, () => this.send(name, to, value)),
-        store: (value) =>
-          this.act(member, crashes, { on: 'store', value }, () => {
-            member.disk = value;
-            this.note(name, { on: 'store', value });
-          }),
+        store: (state) => {
+          const store = {
+            on: 'store',
+            value: this.isShown ? frozenValueOf(state) : undefined,
+          } as const;
+          this.act(member, crashes, store, () => {
+            member.disk = state;
+            this.note(name, store);
+          });
+        },
         emit: (value) =>
           this.act(member, crashes, { on: 'emit', value }, () => {
             const at = this.note(name, { on: 'emit', value });
@@ -151,7 +158,7 @@ export class Nodes {
       const value = result === undefined ? undefined : checkedCopy(result, 'gives an answer');
       this.act(member, crashes, { on: 'answer', value }, () => {
         const at = this.note(node, { on: 'answer', value, invokedAt });
-        call.response = { output: copyIfAny(value), at };
+        call.response = { output: copyOf(value), at };
         this.revision++;
         member.open = member.open.filter((other) => other !== call);
       });
@@ -162,21 +169,45 @@ export class Nodes {
     });
   }
 
-  /** Copies of the views of the running nodes. A mistake in a view is no failure of the run, so it ends the search. */
+  /** Frozen copies of the views of the running nodes. A node is asked again only if its view can have changed. */
   views(): [node: string, view: unknown][] {
-    return this.members.flatMap(({ name, handlers }) => {
-      if (!handlers?.view) return [];
-      try {
-        const view = handlers.view();
-        return [[name, view === undefined ? undefined : checkedCopy(view, 'returns a value')]];
-      } catch (error) {
-        const deed = error instanceof Misuse ? error.message : `throws ${String(error)}`;
-        throw new TypeError(`The function view() of ${name} ${deed}.`, { cause: error });
-      }
-    });
+    const views: [string, unknown][] = [];
+    for (const member of this.members)
+      if (member.handlers?.view) views.push([member.name, this.viewOf(member)]);
+    return views;
+  }
+
+  /** Throws a `TypeError` if a view has changed although it should not have, because laws would have missed that. */
+  verifyViews(): void {
+    for (const member of this.members) {
+      if (!member.isUp || this.nowMs > member.viewUntilMs) continue;
+      const kept = this.viewOf(member);
+      member.viewUntilMs = -1;
+      if (this.viewOf(member) !== kept)
+        throw new TypeError(
+          `The view of ${member.name} changes outside of its handlers. A view may read only the state of its own node and host.now(), and must change nothing.`,
+        );
+    }
+  }
+
+  /** A mistake in a view is no failure of the run, so it ends the search. */
+  private viewOf(member: Member): unknown {
+    if (this.nowMs <= member.viewUntilMs) return frozenValueOf(member.view);
+    try {
+      member.viewUntilMs = Infinity;
+      const view = member.handlers!.view!();
+      const earlier = member.view;
+      member.view = view === undefined ? view : checkedSnapshot(view, 'returns a value');
+      return frozenValueOf(member.view, earlier);
+    } catch (error) {
+      member.viewUntilMs = -1;
+      const deed = error instanceof Misuse ? error.message : `throws ${String(error)}`;
+      throw new TypeError(`The function view() of ${member.name} ${deed}.`, { cause: error });
+    }
   }
 
   private play(member: Member, cause: Cause, code: () => unknown): void {
+    member.viewUntilMs = -1;
     this.turn = { member, at: this.note(member.name, cause), done: [] };
     try {
       const result = this.call(code);

@@ -2,32 +2,28 @@
  * Finds out which laws in `sometimes` hold at some moment of one run of `explore`. They are _coverage properties_: they
  * show that the search has reached a situation, so that a pass says something about it.
  */
-import { QUICK_STEPS_MAX, withHistoryCheck, type HistoryCheck } from './history-check.ts';
-import type { Nodes } from './nodes.ts';
-import { runWithViews } from './run.ts';
-import { verdictOf, type Objection } from './verdict.ts';
-import type { Laws, ProtocolRun } from '#contracts/protocol.ts';
+import { QUICK_STEPS_MAX, type HistoryCheck } from './history-check.ts';
+import type { Law } from './law.ts';
+import type { Objection } from './verdict.ts';
 
 export class Sometimes {
   readonly held = new Set<string>();
   /** The latest objection of each law that came with a text. */
   readonly objections = new Map<string, Objection>();
 
-  private readonly laws: readonly (readonly [name: string, law: Laws<ProtocolRun>[string]])[];
-  private readonly nodes: Nodes;
-  private readonly viewReaders = new Set<string>();
+  private readonly laws: readonly Law[];
 
-  constructor(laws: Laws<ProtocolRun>, nodes: Nodes) {
-    [this.laws, this.nodes] = [Object.entries(laws), nodes];
+  constructor(laws: readonly Law[]) {
+    this.laws = laws;
   }
 
   /** Without news in history or outputs, only a law that reads views can change its verdict. */
   judge(isFaultless: boolean, hasNews: boolean): void {
-    for (const [name, law] of this.laws) {
-      if (this.held.has(name) || !(hasNews || this.viewReaders.has(name))) continue;
-      const run = runWithViews(this.nodes, isFaultless, () => this.viewReaders.add(name));
+    for (const law of this.laws) {
+      const { name } = law;
+      if (this.held.has(name) || !(hasNews || law.hasReadViews)) continue;
       const check: HistoryCheck = { stepsMax: QUICK_STEPS_MAX };
-      const verdict = withHistoryCheck(check, () => verdictOf(name, () => law(run)));
+      const verdict = law.verdict(isFaultless, check);
       if (typeof verdict === 'object') {
         if (verdict.saw !== undefined) this.objections.set(name, verdict);
       } else if (!check.isUndecided && (verdict === 'holds' || this.asserts(name)))

@@ -13,9 +13,10 @@
 import { Broken, endless } from './broken.ts';
 import { isAction, type Message } from './events.ts';
 import { Judge, type Judging } from './judge.ts';
-import { copyOf, NoJson, tagOf } from './json.ts';
+import { tagOf } from './json.ts';
 import type { Member } from './member.ts';
 import { Nodes, type Caller, type Trap } from './nodes.ts';
+import { NoJson, snapshotOf } from './snapshot.ts';
 import type { Move, Replay, Step } from './steps.ts';
 import type { ProtocolFault } from '#contracts/protocol.ts';
 
@@ -31,7 +32,8 @@ export interface Subject extends Judging {
 /** An operation as the step `ask` has it. */
 export const operationJson = (operation: unknown, node: string): string => {
   try {
-    return JSON.stringify(copyOf(operation));
+    snapshotOf(operation);
+    return JSON.stringify(operation);
   } catch (error) {
     if (!(error instanceof NoJson)) throw error;
     throw new TypeError(`A request to ${node} is no JSON: ${error.reason}.`, { cause: error });
@@ -64,7 +66,7 @@ export class World {
 
   constructor(subject: Subject, seed: number, isShown = false) {
     [this.subject, this.seed] = [subject, seed];
-    this.nodes = new Nodes(subject.protocol, seed, subject.call);
+    this.nodes = new Nodes(subject.protocol, seed, subject.call, isShown);
     this.judge = new Judge(subject, this.nodes);
     this.views = isShown ? new Map() : undefined;
   }

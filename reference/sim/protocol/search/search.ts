@@ -40,6 +40,7 @@ export class Search {
   /** Plays the run with this number, and returns it if it fails. */
   tryRun(run: number): World | undefined {
     const { world, original } = this.attempt(run);
+    world.nodes.verifyViews();
     this.tally.add(world, original !== undefined);
     if (world.isUndecided) this.undecidable ??= world;
     const open = original ? openRequestsIn(original.nodes.history) : 0;

@@ -1,0 +1,68 @@
+/** One property ("law") of a protocol, as the judge of one run of `explore` calls it. */
+import { copyOf } from './copy.ts';
+import { withHistoryCheck, type HistoryCheck } from './history-check.ts';
+import type { Nodes } from './nodes.ts';
+import { Run, RunWithViews } from './run.ts';
+import { verdictOf, type Verdict } from './verdict.ts';
+import type { Laws, ProtocolRun } from '#contracts/protocol.ts';
+
+type Predicate = Laws<ProtocolRun>[string];
+
+/** The laws that change their views, as `views.ann.members.sort()` does. */
+const NEED_COPIES = new WeakSet<Predicate>();
+
+const isAccident = (verdict: Verdict): boolean =>
+  typeof verdict === 'object' && verdict.isAccident === true;
+
+export class Law {
+  readonly name: string;
+  hasReadViews = false;
+
+  private readonly predicate: Predicate;
+  private readonly nodes: Nodes;
+  private readonly mayReadViews: boolean;
+  private needsCopies: boolean;
+
+  constructor(name: string, predicate: Predicate, nodes: Nodes, mayReadViews: boolean) {
+    [this.name, this.predicate] = [name, predicate];
+    [this.nodes, this.mayReadViews] = [nodes, mayReadViews];
+    this.needsCopies = NEED_COPIES.has(predicate);
+  }
+
+  /**
+   * Judges the run so far. Views are frozen, so that all laws can share them from turn to turn. A law that throws is
+   * called again with copies, because it may only have tried to change them.
+   */
+  verdict(isFaultless: boolean, check: HistoryCheck): Verdict {
+    const first = this.call(isFaultless, check);
+    if (!isAccident(first) || !this.hasReadViews || this.needsCopies) return first;
+    this.needsCopies = true;
+    const second = this.call(isFaultless, check);
+    if (isAccident(second)) this.needsCopies = false;
+    else NEED_COPIES.add(this.predicate);
+    return second;
+  }
+
+  private call(isFaultless: boolean, check: HistoryCheck): Verdict {
+    const { name, predicate, nodes } = this;
+    const run = this.mayReadViews
+      ? new RunWithViews(nodes, isFaultless, this.onViews)
+      : new Run(nodes, isFaultless);
+    return withHistoryCheck(check, () => verdictOf(name, () => predicate(run)));
+  }
+
+  private readonly onViews = (views: ProtocolRun['views']): unknown => {
+    this.hasReadViews = true;
+    return this.needsCopies ? copyOf(views) : views;
+  };
+}
+
+/** The laws of one group, for one run. */
+export const lawsOf = (
+  group: Laws<ProtocolRun> | undefined,
+  nodes: Nodes,
+  mayReadViews: boolean,
+): Law[] =>
+  Object.entries(group ?? {}).map(
+    ([name, predicate]) => new Law(name, predicate, nodes, mayReadViews),
+  );
