@@ -119,8 +119,10 @@ export const momentsOf = (recording: Recording): Moments => {
   const read = (at: number): void => {
     const event = events[at]!;
     switch (event.on) {
+      case 'card':
       case 'state': {
-        nodes.claim(event.node, event.state);
+        if (event.on === 'card') nodes.replace(event.node, { card: event.card });
+        else nodes.claim(event.node, event.state);
         const last = moments.pop();
         if (last) moments.push({ ...last, nodes: nodes.all() });
         return;

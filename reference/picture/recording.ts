@@ -93,6 +93,8 @@ export interface StepEvent {
   readonly step: string;
   /** The step as a sentence without its full stop. If this is missing, `step` is shown. */
   readonly words?: string;
+  /** In a run of any protocol, the node on whose lane the step is drawn. */
+  readonly node?: string;
   /** Links on which nothing arrives from now on. */
   readonly cut?: readonly Pair[];
   /** Links that work again. */
@@ -116,6 +118,8 @@ export type Happening =
       readonly fate: Fate;
       /** The message was held back first, until a step decided about it. */
       readonly held?: true;
+      /** The sender crashes later in the same handler. */
+      readonly isBeforeCrash?: true;
     }
   /** A message arrives. `of` is the index of its `say` among the events. */
   | {
@@ -161,6 +165,8 @@ export type Happening =
     }
   /** The code of the node printed something. */
   | { readonly on: 'print'; readonly node: string; readonly text: string }
+  /** The card of a node changes, as a part of the moment before. */
+  | { readonly on: 'card'; readonly node: string; readonly card: Card }
   /** A node reports its state. This is recorded after every step in which the state has changed. */
   | { readonly on: 'state'; readonly node: string; readonly state: Claimed };
 

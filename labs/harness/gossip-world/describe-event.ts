@@ -44,6 +44,7 @@ export const eventText = (event: Event): string | undefined => {
       return `${event.node} gives up ${event.entry}`;
     case 'say':
       return `${messageText(event.node, event.to, event.said)}${event.fate === 'arrives' ? '' : `: ${event.fate}`}`;
+    case 'card':
     case 'hear':
     case 'miss':
     case 'note':

@@ -5,7 +5,7 @@
  */
 import { listed } from '#reference/picture/sentences.ts';
 import { tagOf } from '#reference/sim/protocol/json.ts';
-import { sentIn, type Turn } from '#reference/sim/protocol/show/story.ts';
+import { lastOf, sentIn, type Turn } from '#reference/sim/protocol/show/turns.ts';
 import type { World } from '#reference/sim/protocol/world.ts';
 import { messageIn, type Line } from './lines.ts';
 import { operationText } from './operations.ts';
@@ -20,9 +20,10 @@ type Ranked = readonly [line: Line, rank: number];
 const [FIRST_BAD, STORY, AT_NODE, ELSEWHERE] = [0, 1, 2, 3];
 
 /** Describes a turn (a node's handling of one event) in one line, by its last store, if that has changed the disk. */
-const changeIn = (world: World, { node, cause, effects }: Turn): string | undefined => {
-  const store = effects.findLast(({ on }) => on === 'store');
-  const change = store && storeText(world, node, store);
+const changeIn = (turn: Turn): string | undefined => {
+  const { node, cause } = turn;
+  const store = lastOf(turn, 'store');
+  const change = store && storeText(store);
   if (change === undefined) return undefined;
   if (cause?.on === 'request') return `${node} stores ${change} on "${operationText(cause.value)}"`;
   const message = messageIn(cause);
@@ -41,8 +42,8 @@ const rankedOf = (world: World, lines: readonly Line[], node: string | undefined
     if (!turn) return [];
     // The order of a turn's actions matters only if a crash comes between them.
     if (FAULTS.includes(on) || turn.effects.some((effect) => effect.on === 'crash'))
-      return [[withChangesOnly(world, line), STORY]];
-    const text = changeIn(world, turn);
+      return [[withChangesOnly(line), STORY]];
+    const text = changeIn(turn);
     if (on === 'answer') {
       const isLast = world.nodes.history.some(
         ({ last, invokedAt }) => last && invokedAt === turn.at,

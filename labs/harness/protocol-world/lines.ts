@@ -5,7 +5,13 @@
 import type { TraceLine } from '#checkpoint';
 import type { Cause, Effect, Message } from '#reference/sim/protocol/events.ts';
 import { tagOf, valueText } from '#reference/sim/protocol/json.ts';
-import { causeText, effectText, storyOf, type Turn } from '#reference/sim/protocol/show/story.ts';
+import { storyOf } from '#reference/sim/protocol/show/story.ts';
+import {
+  causeText,
+  effectText,
+  type DescribedEffect,
+  type Turn,
+} from '#reference/sim/protocol/show/turns.ts';
 import type { World } from '#reference/sim/protocol/world.ts';
 import { answerText, operationText } from './operations.ts';
 
@@ -14,12 +20,27 @@ export interface Line extends TraceLine {
   /** The turn that the line belongs to. It is missing in a line that describes no event. */
   readonly turn?: Turn;
   /** The effect, if the line is about a store. */
-  readonly stored?: Effect;
+  readonly stored?: DescribedEffect;
 }
 
 /** The message that causes a turn. */
 export const messageIn = (cause: Cause | Effect | undefined): Message | undefined =>
   cause && 'message' in cause ? cause.message : undefined;
+
+const typeOf = (body: unknown): string => tagOf(body) ?? valueText(body);
+
+/**
+ * An effect in words. A verdict has only a few lines of the run, so a store has its whole value, and a crash names the
+ * action that it prevents without its content.
+ */
+export const labText = (effect: DescribedEffect): string => {
+  if (effect.on === 'store') return `stores ${valueText(effect.value)}`;
+  if (effect.on !== 'crash' || !effect.prevented) return effectText(effect);
+  const { prevented } = effect;
+  return prevented.on === 'send'
+    ? `crashes before it sends ${typeOf(prevented.value)} to ${prevented.to}`
+    : `crashes before it ${prevented.on}s`;
+};
 
 /**
  * Returns the lines of a turn. A sent message is appended to the line before, and only by its type. Its content is
@@ -37,13 +58,13 @@ const turnLines = ({ nodes: { history } }: World, turn: Turn): Line[] => {
     if (effect.on !== 'send') {
       const call =
         effect.on === 'answer' && history.find((each) => each.invokedAt === effect.invokedAt);
-      const text = call ? answerText(call) : `${node} ${effectText(effect)}`;
+      const text = call ? answerText(call) : `${node} ${labText(effect)}`;
       add(effect.on, text, effect.on === 'store' ? { stored: effect } : {});
       sent = undefined;
       continue;
     }
     const { body, to } = effect.message;
-    const type = tagOf(body) ?? valueText(body);
+    const type = typeOf(body);
     const last = lines.at(-1)!;
     const more = type === sent ? `, ${to}` : `; sends ${type} to ${to}`;
     if (last.printed) add('send', `${node} sends ${type} to ${to}`);

@@ -123,7 +123,7 @@ export const play = (
     title: _,
     finding: drawn,
     ...recording
-  } = recordingOf(world, isByHand ? stepsAt : undefined);
+  } = recordingOf(world, isByHand ? { detail: 'early', stepsAt } : {});
   const about = drawn?.about ?? found?.about;
   const lines = linesOf(world, about?.node);
   const choose = cluster.gossips ? gossipTraceOf : traceOf;

@@ -4,47 +4,47 @@
  */
 import type { Effect } from '#reference/sim/protocol/events.ts';
 import { isRecord, tagOf, valueText } from '#reference/sim/protocol/json.ts';
-import { effectText } from '#reference/sim/protocol/show/story.ts';
-import type { World } from '#reference/sim/protocol/world.ts';
+import { diff, type Change } from '#reference/sim/protocol/show/diff.ts';
+import type { DescribedEffect } from '#reference/sim/protocol/show/turns.ts';
 import { isObject } from '../world/value-text.ts';
-import { messageIn, type Line } from './lines.ts';
+import { labText, messageIn, type Line } from './lines.ts';
 
 /** Whether this is the store of an object that holds further objects or lists. */
 export const hasParts = (effect: Effect | undefined): effect is Effect & { value: object } =>
   effect?.on === 'store' && isRecord(effect.value) && Object.values(effect.value).some(isObject);
 
-const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
-
-/** `{ended: [c1.1], ...}` if only this field differs from the old value. An object that has lost a field is shown whole. */
-const changesText = (value: unknown, old: unknown): string => {
-  if (!isRecord(value) || !isRecord(old) || tagOf(value) !== undefined) return valueText(value);
-  if (Object.keys(old).some((field) => !(field in value))) return valueText(value);
+/**
+ * `{ended: [c1.1], ...}` if all changes are in this field. A list, and an object that has lost a field, are shown whole.
+ * `depth` is the length of the path to `value`.
+ */
+const partsText = (value: unknown, changes: readonly Change[], depth = 0): string => {
+  const isWhole = changes.some(
+    ({ path, after }) =>
+      path.length === depth || (path.length === depth + 1 && after === undefined),
+  );
+  if (isWhole || !isRecord(value) || tagOf(value) !== undefined) return valueText(value);
+  const byField = Map.groupBy(changes, ({ path }) => path[depth]);
   const fields = Object.keys(value);
-  const changes = fields
-    .filter((field) => !isSame(value[field], old[field]))
-    .map((field) => `${field}: ${changesText(value[field], old[field])}`);
-  return `{${[...changes, ...(changes.length < fields.length ? ['...'] : [])].join(', ')}}`;
+  const parts = fields
+    .filter((field) => byField.has(field))
+    .map((field) => `${field}: ${partsText(value[field], byField.get(field)!, depth + 1)}`);
+  return `{${[...parts, ...(parts.length < fields.length ? ['...'] : [])].join(', ')}}`;
 };
 
 /** What this store changes on the disk of its node, or undefined if it changes nothing. */
-export const storeText = (
-  { nodes: { events } }: World,
-  node: string,
-  store: Effect,
-): string | undefined => {
-  const values = events.flatMap((event) =>
-    event.node === node && event.what.on === 'store' ? [event.what] : [],
-  );
-  const at = values.findIndex((each) => each === store);
-  const [old, value] = [values[at - 1]?.value, values[at]!.value];
-  return isSame(value, old) ? undefined : changesText(value, old);
+export const storeText = ({
+  before,
+  value,
+}: DescribedEffect & { value: unknown }): string | undefined => {
+  const changes = diff(before, value);
+  return changes.length > 0 ? partsText(value, changes) : undefined;
 };
 
 /** Shortens the line of such a store, and adds its cause: `hill stores {ended: [c1.1], ...} on abort`. */
-export const withChangesOnly = (world: World, line: Line): Line => {
+export const withChangesOnly = (line: Line): Line => {
   const { stored, turn } = line;
   if (!hasParts(stored)) return line;
   const cause = turn!.cause?.on === 'timer' ? 'its timer' : tagOf(messageIn(turn!.cause)?.body);
-  const short = `stores ${storeText(world, turn!.node, stored) ?? 'the same again'}${cause ? ` on ${cause}` : ''}`;
-  return { ...line, text: line.text.replace(effectText(stored), () => short) };
+  const short = `stores ${storeText(stored) ?? 'the same again'}${cause ? ` on ${cause}` : ''}`;
+  return { ...line, text: line.text.replace(labText(stored), () => short) };
 };

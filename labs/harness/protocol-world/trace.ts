@@ -113,11 +113,7 @@ export const traceOf = (
   node: string | undefined,
 ): readonly Line[] => {
   const kept = lines.filter((line) => !isLastLook(world, line));
-  const telling = tellingLines(
-    world,
-    kept.map((line) => withChangesOnly(world, line)),
-    node,
-  );
+  const telling = tellingLines(world, kept.map(withChangesOnly), node);
   const first = telling.filter(({ printed }) => !printed).at(-LINES_MAX);
   if (!first) return telling;
   const firstAt = telling.indexOf(first);

@@ -5,6 +5,7 @@ import { Search } from '#reference/sim/protocol/search/search.ts';
 import { undecidedError } from '#reference/sim/protocol/search/undecided.ts';
 import { adviceOn } from '#reference/sim/protocol/show/advice.ts';
 import { recordingOf } from '#reference/sim/protocol/show/recording.ts';
+import type { Detail } from '#reference/sim/protocol/show/story.ts';
 import { failureText } from '#reference/sim/protocol/show/text.ts';
 import { parseReplay, replayText, type Replay } from '#reference/sim/protocol/steps.ts';
 import { Tally, type ExploreReport } from '#reference/sim/protocol/tally.ts';
@@ -25,6 +26,11 @@ export interface ExploreOptions {
   readonly runs?: number | undefined;
   /** The `replay` of a `Failure`. If it is given, only that run is simulated. */
   readonly replay?: string | undefined;
+  /**
+   * Whether the text and the page of a failure have every event of its run. Default: false, which leaves out repeats,
+   * timers that do nothing, and most of what happens after the faults have ended.
+   */
+  readonly allEvents?: boolean | undefined;
   /** Is called once when the runs are over, with what has happened in them. The report is the evidence of a pass. */
   readonly onReport?: ((report: ExploreReport) => void) | undefined;
 }
@@ -55,15 +61,15 @@ interface Outcome {
   readonly doubt: RangeError | undefined;
 }
 
-const failureOf = (world: World): Failure => {
+const failureOf = (world: World, detail: Detail): Failure => {
   const advice = adviceOn(world);
   return {
     law: world.broken!.law,
-    text: failureText(world, advice),
+    text: failureText(world, advice, detail),
     replay: replayText(world),
     async html() {
       const { pageFile } = await import('#reference/picture/document.ts');
-      const recording = recordingOf(world);
+      const recording = recordingOf(world, { detail, hasHint: true });
       // The page adds the last full stop.
       const because = advice.length > 0 && { because: advice.join(' ').slice(0, -1) };
       const finding = { ...recording.finding!, ...because };
@@ -72,20 +78,20 @@ const failureOf = (world: World): Failure => {
   };
 };
 
-const searched = (subject: Subject, seed: string, runs: number): Outcome => {
+const searched = (subject: Subject, seed: string, runs: number, detail: Detail): Outcome => {
   const search = new Search(subject, seed);
   const failing = search.find(runs);
-  const failure = failing && failureOf(failing);
+  const failure = failing && failureOf(failing, detail);
   return { report: search.tally.report(), failure, doubt: search.doubt() };
 };
 
-const replayed = (subject: Subject, given: Replay): Outcome => {
+const replayed = (subject: Subject, given: Replay, detail: Detail): Outcome => {
   const world = replay(subject, given);
   const tally = new Tally(subject.protocol);
   tally.add(world);
   return {
     report: tally.report(),
-    failure: world.broken && failureOf(world),
+    failure: world.broken && failureOf(world, detail),
     doubt: world.isUndecided ? undecidedError(world) : undefined,
   };
 };
@@ -109,17 +115,20 @@ export const explore = <const Roles extends { [Name in keyof Roles]: ProtocolTyp
 ): Failure | undefined => {
   const plain = protocol as unknown as Protocol;
   validate(plain);
-  demandFields('options', options, ['seed', 'runs', 'replay', 'onReport']);
+  demandFields('options', options, ['seed', 'runs', 'replay', 'allEvents', 'onReport']);
   const seed = seedText(options.seed ?? 1);
   const runs = whole('runs', options.runs ?? 2_000, 1, Number.MAX_SAFE_INTEGER);
   if (options.replay !== undefined && typeof options.replay !== 'string')
     throw new RangeError('replay: expected a text, such as failure.replay');
   const given = options.replay === undefined ? undefined : parseReplay(options.replay);
+  if (options.allEvents !== undefined && typeof options.allEvents !== 'boolean')
+    throw new RangeError('allEvents: expected true or false');
+  const detail = options.allEvents ? 'all' : 'needed';
   if (options.onReport !== undefined && typeof options.onReport !== 'function')
     throw new RangeError('onReport: expected a function, which gets the report');
   const { report, failure, doubt } = watched(EXPLANATIONS, (call) => {
     const subject = { protocol: plain, call };
-    return given ? replayed(subject, given) : searched(subject, seed, runs);
+    return given ? replayed(subject, given, detail) : searched(subject, seed, runs, detail);
   });
   options.onReport?.(report);
   if (!failure && doubt) throw doubt;

@@ -13,7 +13,8 @@ import { DIFFERENCE_PX, STEP_PX, type Layout, type DrawingRow } from './layout.t
 import { toneOf } from './headline.ts';
 import { lookOf, type Look } from './look.ts';
 import { Note } from './note.tsx';
-import { NodeDeed } from './protocol/node.tsx';
+import { deedBoxOf } from './protocol/boxes.ts';
+import { NodeDeed, NodeMessageLabels } from './protocol/node.tsx';
 import { MessageLabels, MessageLines } from './replicas/message.tsx';
 import { LeaderLines, ServerChange } from './replicas/server.tsx';
 import { Trouble } from './trouble.tsx';
@@ -42,10 +43,9 @@ export const Lanes = (props: LanesProps) => {
   const isNear = (top: number, bottom: number): boolean => bottom > span.from && top < span.to;
   const shown = rows.slice(rowAt(rows, span.from), rowAt(rows, span.to) + 1);
   const near = arrows.filter(({ top, bottom }) => isNear(top - 40, bottom + 40));
-  const [Lines, Label] =
-    (all.recording.replicas ?? all.recording.cards)
-      ? [MessageLines, MessageLabels]
-      : [ArrowLines, ArrowLabel];
+  const { replicas, cards } = all.recording;
+  const Lines = (replicas ?? cards) ? MessageLines : ArrowLines;
+  const Label = cards ? NodeMessageLabels : replicas ? MessageLabels : ArrowLabel;
   const chosen = layout.rowOf(at);
   const laterPx = chosen.bottom + (at === all.bad ? notePx : 0);
   const waiting = near.filter(({ moment, ends }) => moment <= at && ends[0]?.as === 'waits');
@@ -71,7 +71,8 @@ export const Lanes = (props: LanesProps) => {
             const isStep =
               first === last &&
               RULED.has(all.moments[first]!.kind) &&
-              !isWait(all.moments[first]!, all);
+              !isWait(all.moments[first]!, all) &&
+              !(cards && deedBoxOf(all, first, layout));
             const y = top + STEP_PX / 2;
             return isStep && <line key={first} class="rule" x1={0} x2={widthPx} y1={y} y2={y} />;
           })}
@@ -197,10 +198,12 @@ const RowWords = ({
     const count = row.last - row.first + 1;
     return across('pause', `${counted(count, 'moment', 'moments')} at other nodes`);
   }
+  const box = all.recording.cards && deedBoxOf(all, row.last, layout);
+  if (box) return <NodeDeed {...{ all, layout, row, box }} />;
   if (kind === 'step') return across(isWait(moment, all) ? 'pause strong' : 'step', text);
   if (kind === 'pause' || kind === 'quiet' || kind === 'code') return across(kind, text);
   if (kind === 'end') return across(`end ${toneOf(all.recording)}`, text);
-  if (all.recording.cards) return <NodeDeed {...{ all, layout, row }} />;
+  if (all.recording.cards) return null;
   if (all.recording.replicas) return <ServerChange {...{ all, layout, row }} />;
   return (
     <>

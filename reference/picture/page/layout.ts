@@ -1,6 +1,6 @@
 /** Pure functions that lay out the space-time diagram of a run, in pixels. Each node has a lane, and time runs down. */
 import { momentAt, partsOf, type Moments } from '../moments.ts';
-import { extraHeightPx } from './protocol/heights.ts';
+import { deedBoxOf, labelBoxOf, type Columns } from './protocol/boxes.ts';
 
 export interface Lane {
   readonly name: string;
@@ -62,6 +62,9 @@ const LANES_MAX = 12;
 /** The step that asks for an entry stands above the entry. */
 export const STEP_PX = 44;
 
+/** Room below a box on a lane for the mark of a stop or a start, or for the beginning of an arrow. */
+export const MARK_PX = 12;
+
 /** Room above the first moment that differs from another run. */
 export const DIFFERENCE_PX = 26;
 
@@ -81,20 +84,28 @@ const HEIGHTS = {
 const sizeOf = (height: number, middlePx = height / 2) => ({ height, middlePx });
 
 /** The height of a moment's row, and where in it arrows begin and end. `end` is that of the message that it sends. */
-const rowSizeOf = (all: Moments, place: number, end: End | undefined, widthPx: number) => {
+const rowSizeOf = (all: Moments, place: number, end: End | undefined, columns: Columns) => {
   const { replicas, cards, events } = all.recording;
-  const { kind, landed, event, words } = all.moments[place]!;
+  const { kind, landed, event } = all.moments[place]!;
   const happened = events[event];
   if (kind === 'write') return sizeOf(HEIGHTS.write, STEP_PX + 13);
-  if (cards && kind === 'change') return sizeOf(26 + extraHeightPx(words, widthPx));
+  const deed = cards && deedBoxOf(all, place, columns);
+  if (deed) {
+    const heightPx = 26 + deed.extraPx + (kind === 'change' ? 0 : MARK_PX);
+    return sizeOf(heightPx, kind === 'say' ? heightPx - 5 : undefined);
+  }
   if (!(replicas ?? cards) || !['say', 'hear', 'miss'].includes(kind)) {
     return sizeOf(kind === 'hear' && landed.length > 0 ? 38 : HEIGHTS[kind]);
   }
   // Except in gossip, a message is drawn where it ends, with its label above it and its effect below.
   if (end && end.moment > place) return sizeOf(6);
-  const say = happened && 'of' in happened ? events[happened.of] : happened;
+  const isLater = happened !== undefined && 'of' in happened;
+  const ending = end ?? {
+    as: kind === 'hear' ? 'arrives' : 'lost',
+    isCopy: isLater && 'isCopy' in happened,
+  };
   const extraPx =
-    cards && say?.on === 'say' ? extraHeightPx(`${say.said.text!}, held back`, widthPx) : 0;
+    (cards && labelBoxOf(all, isLater ? happened.of : event, ending, columns)?.extraPx) ?? 0;
   const heightPx = happened?.on === 'hear' && happened.reaction?.replica ? 50 : 28;
   return sizeOf(heightPx + extraPx, 21 + extraPx);
 };
@@ -120,6 +131,7 @@ export const layoutOf = (
   const firstPx = (widthPx - betweenPx * (names.length - 1)) / 2;
   const lanes = names.map((name, place) => ({ name, x: firstPx + place * betweenPx }));
   const folded = recording.names.length - names.length;
+  const columns = { lanes, betweenPx, widthPx, isCompact: betweenPx < 100 };
 
   const endsOf = endsIn(all);
   const isShown = shownIn(all, new Set(names));
@@ -139,7 +151,7 @@ export const layoutOf = (
       const waits = end?.as === 'waits';
       const { height, middlePx } = isFolded
         ? sizeOf(HEIGHTS.quiet)
-        : rowSizeOf(all, place, end, widthPx);
+        : rowSizeOf(all, place, end, columns);
       const middle = top + middlePx;
       const bottom = top + height + (waits && !isFolded ? buttonsPx : 0);
       const row = rows.length;
@@ -160,18 +172,7 @@ export const layoutOf = (
     const top = row.isFolded ? middles[0]! - 10 : row.middle;
     return [{ event, moment, ends: shown, top, bottom: Math.max(top, ...middles) }];
   });
-  const isCompact = betweenPx < 100;
-  return {
-    lanes,
-    folded,
-    betweenPx,
-    widthPx,
-    heightPx: top + 12,
-    isCompact,
-    rows,
-    arrows,
-    rowOf,
-  };
+  return { ...columns, folded, heightPx: top + 12, rows, arrows, rowOf };
 };
 
 /** The ends of every message that has an arrow of its own, by the index of its event. */

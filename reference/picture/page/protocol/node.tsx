@@ -1,23 +1,30 @@
 /**
  * Draws a node of the general protocol simulator (`reference/sim/protocol/`) on the page of a run: its state on its
- * card, and its actions on its lane.
+ * card, and its actions and the labels of its messages on its lane.
  */
 import { useMemo } from 'preact/hooks';
 import type { Moments, NodeState } from '../../moments.ts';
 import type { Card } from '../../recording.ts';
-import type { DrawingRow, Layout } from '../layout.ts';
+import { placesOf, type ArrowProps } from '../arrows.tsx';
+import { MARK_PX, type DrawingRow, type Layout } from '../layout.ts';
+import { boxStyle, labelBoxOf, type Box } from './boxes.ts';
 
 const VIEW_LINES_MAX = 5;
+/** A long run has thousands of cards, and the longest of them are enough to reserve the room. */
+const STACKED_MAX = 40;
 
 /**
- * Stacks all cards that the node has during the run and shows one, so that the drawing stays in place when the card
+ * Stacks the cards that the node has during the run and shows one, so that the drawing stays in place when the card
  * changes.
  */
 export const NodeCard = ({ all, node }: { readonly all: Moments; readonly node: NodeState }) => {
-  const cards = useMemo(() => {
+  const longest = useMemo(() => {
     const states = all.moments.map(({ nodes }) => nodes.find(({ name }) => name === node.name));
-    return [...new Set(states.map((state) => state!.card!))];
+    return [...new Set(states.map((state) => state!.card!))]
+      .sort((a, b) => JSON.stringify(b).length - JSON.stringify(a).length)
+      .slice(0, STACKED_MAX);
   }, [all, node.name]);
+  const cards = [...new Set([...longest, node.card!])];
   return (
     <div class="own-cards">
       {cards.map((card, place) => (
@@ -47,30 +54,50 @@ const Fact = ({ name, text }: { readonly name: string; readonly text: string | u
     </p>
   );
 
-interface RowProps {
+interface DeedProps {
   readonly all: Moments;
   readonly layout: Layout;
   readonly row: DrawingRow;
+  readonly box: Box;
 }
 
-/** Draws an action of a node. The text names the node, because on a phone it can cover all lanes. */
-export const NodeDeed = ({ all, layout, row }: RowProps) => {
-  const { kind, node, event, words } = all.moments[row.last]!;
-  const lane = layout.lanes.find(({ name }) => name === node);
-  const happened = all.recording.events[event];
-  if (!lane || kind !== 'change') return null;
+/** Draws an action of a node, or a fault that hits it. */
+export const NodeDeed = ({ all, layout, row, box }: DeedProps) => {
+  const { kind, event } = all.moments[row.last]!;
+  const happened = all.recording.events[event]!;
+  const bottomPx = row.top + row.height - 2 - (kind === 'change' ? 0 : MARK_PX);
   return (
     <div
       class="change deed"
-      data-kind={happened?.on === 'act' ? happened.reaction.effect : happened?.on}
+      data-node={happened.node}
+      data-kind={happened.on === 'act' ? happened.reaction.effect : happened.on}
       data-wrong={row.last === all.bad || undefined}
-      style={{
-        top: `${row.top + row.height - 2}px`,
-        '--x': `${lane.x}px`,
-        '--width': `${layout.widthPx}px`,
-      }}
+      data-compact={layout.isCompact || undefined}
+      style={{ top: `${bottomPx}px`, ...boxStyle(box, box.x) }}
     >
-      <span>{words.slice(0, -1)}</span>
+      <span>{box.text}</span>
     </div>
   );
+};
+
+/** Draws the label of a message above the last part of its arrow. */
+export const NodeMessageLabels = (props: ArrowProps) => {
+  const { all, arrow, layout } = props;
+  const { said, direction, gapPx } = placesOf(props);
+  return arrow.ends.map((end) => {
+    const box = labelBoxOf(all, arrow.event, end, layout);
+    if (!box) return null;
+    const style = boxStyle(box, box.x - (direction * gapPx) / 2);
+    return (
+      <div
+        class="message"
+        key={end.moment}
+        data-node={said.to}
+        data-compact={layout.isCompact || undefined}
+        style={{ top: `${layout.rowOf(end.moment).middle}px`, ...style }}
+      >
+        <span>{box.text}</span>
+      </div>
+    );
+  });
 };

@@ -37,23 +37,14 @@ export const MessageLines = (props: ArrowProps) => {
   });
 };
 
-/**
- * Names the fate of a message in words, because the page of a user's own protocol has no lab that explains its symbols.
- */
-const remarkOn = ({ as, isCopy }: End): string =>
-  ({ arrives: isCopy ? ', again' : '', lost: ', lost', waits: ', held back' })[as];
-
+/** Draws the labels of a message between the servers of a replicated log. */
 export const MessageLabels = (props: ArrowProps) => {
   const { said, fate } = placesOf(props).said;
   const isWide = props.layout.betweenPx >= WIDE_PX && said.type !== 'other';
   return props.arrow.ends.map((end, place) => {
     const { from, to } = crossingOf(props, end);
     const isLate = end.isCopy || fate === 'comes late';
-    const remark = props.all.recording.cards
-      ? remarkOn(end)
-      : isLate
-        ? ', late'
-        : place > 0 && ', again';
+    const remark = isLate ? ', late' : place > 0 && ', again';
     return (
       <div
         class="message"

@@ -3,9 +3,19 @@ import type { Card, Event, Found, Happening, Recording } from '#reference/pictur
 import type { Cause, Effect, Message } from '../events.ts';
 import { tagOf, valueLines, valueText } from '../json.ts';
 import type { World } from '../world.ts';
-import { causeText, effectText, sentIn, storyOf, type Story } from './story.ts';
+import { isSame } from './diff.ts';
+import { GAP_HINT, storyOf, type Detail, type Story } from './story.ts';
+import {
+  causeText,
+  effectText,
+  has,
+  isEffect,
+  sentIn,
+  turnsOf,
+  type DescribedEffect,
+} from './turns.ts';
 
-const cardAfter = (card: Card, effect: Effect): Card => {
+const cardAfter = (card: Card, effect: Cause | Effect): Card => {
   if (effect.on === 'view')
     return { ...card, view: effect.value === undefined ? [] : valueLines(effect.value) };
   if (effect.on === 'store') return { ...card, stored: valueText(effect.value) };
@@ -58,20 +68,36 @@ const foundIn = (
     // The folder is removed from the path, because people share these pages.
     ...(where !== undefined && { where: where.replace(/^.*[\\/]/, '') }),
     ...(world.endsInTurn &&
-      node && { about: { node, event: isSeen ? seenAt : events.length - 1 } }),
+      node && {
+        about: { node, event: isSeen ? seenAt : events.findLastIndex(({ on }) => on !== 'card') },
+      }),
   };
 };
 
-/**
- * A run that is played by hand shows every node and every message. It has `stepsAt`: for each step of its schedule, the
- * number of the world's events before it.
- */
-export const recordingOf = (world: World, stepsAt?: readonly number[]): Recording => {
-  const story = storyOf(world, stepsAt !== undefined);
-  const names = stepsAt ? world.nodes.names : namesIn(world, story);
+/** How a run is shown. */
+interface Showing {
+  /** With more than what is `needed`, the recording has every node. */
+  readonly detail?: Detail;
+  /** In a run that is played by hand, for each step of its schedule, the number of the world's events before it. */
+  readonly stepsAt?: readonly number[];
+  /** Whether the reader has called `explore`, and so can ask it for the events that are left out. */
+  readonly hasHint?: boolean;
+}
+
+/** The recording of a run that is shown. */
+export const recordingOf = (
+  world: World,
+  { detail = 'needed', stepsAt, hasHint }: Showing = {},
+): Recording => {
+  const story = storyOf(world, detail);
+  const names = detail === 'needed' ? namesIn(world, story) : world.nodes.names;
   const cards = new Map<string, Card>(names.map((name) => [name, { view: [] }]));
-  for (const { node, effects } of story.starts)
-    if (cards.has(node)) cards.set(node, effects.reduce(cardAfter, { view: [] }));
+  const plainStarts = new Set(story.starts.map(({ node }) => node));
+  for (const { node, effects } of turnsOf(world.nodes.events).filter(
+    ({ cause }) => cause?.on === 'start',
+  ))
+    if (cards.has(node) && plainStarts.has(node))
+      cards.set(node, effects.reduce(cardAfter, { view: [] }));
   const firstCards = Object.fromEntries(cards);
   const trueFates = fatesIn(world.nodes.events.map(({ what }) => what));
   const shownFates = fatesIn(story.turns.map(({ cause }) => cause));
@@ -90,18 +116,30 @@ export const recordingOf = (world: World, stepsAt?: readonly number[]): Recordin
   };
 
   /** The index of a message's sending in the recording. Adds it if it is missing, as when its turn is left out. */
-  const placeOf = (message: Message): number => {
+  const placeOf = (message: Message, isBeforeCrash = false): number => {
     const { from: node, to, body } = message;
     const text = valueText(body);
     const said = { type: tagOf(body) ?? 'message', entries: [], ids: [], text, label: text };
     return places.getOrInsertComputed(message, () =>
-      add({ on: 'say', node, to, said, fate: fateOf(message) }),
+      add({
+        on: 'say',
+        node,
+        to,
+        said,
+        fate: fateOf(message),
+        ...(isBeforeCrash && { isBeforeCrash }),
+      }),
     );
   };
 
   const happeningOf = (node: string, cause: Cause): Happening => {
     const words = causeText(node, cause);
-    const step = { on: 'step', step: `${cause.on} ${node}`.trim(), words } as const;
+    const step = {
+      on: 'step',
+      step: `${cause.on} ${node}`.trim(),
+      words,
+      ...(node && { node }),
+    } as const;
     switch (cause.on) {
       case 'receive':
       case 'copy': {
@@ -123,14 +161,19 @@ export const recordingOf = (world: World, stepsAt?: readonly number[]): Recordin
     }
   };
 
-  const addEffect = (node: string, effect: Effect): void => {
+  const addEffect = (node: string, effect: DescribedEffect, isBeforeCrash: boolean): void => {
     if (effect.on === 'send') {
       const { message } = effect;
       const isLeftOut = trueFates.get(message) === 'receive' && !shownFates.has(message);
-      if (!isLeftOut) placeOf(message);
+      if (!isLeftOut) placeOf(message, isBeforeCrash);
     } else if (effect.on === 'crash') {
-      const words = `${node} crashes before its next action`;
-      add({ on: 'step', step: `stop ${node}`, words, stopped: [node] });
+      add({
+        on: 'step',
+        step: `stop ${node}`,
+        words: `${node} ${effectText(effect)}`,
+        node,
+        stopped: [node],
+      });
     } else if (effect.on === 'print') {
       add({ on: 'print', node, text: effect.text });
     } else if (effect.on === 'answer') {
@@ -144,8 +187,25 @@ export const recordingOf = (world: World, stepsAt?: readonly number[]): Recordin
     }
   };
 
+  let read = 0;
+  /** Brings the cards up to the end of the turn at this index, with the changes that have no words or are left out. */
+  const updateCards = (turnAt: number): void => {
+    const all = world.nodes.events;
+    const isInTurn = (at: number): boolean => isEffect(all[at]!.what) && all[at]!.atMs === atMs;
+    const latest = new Map<string, Card>();
+    for (; read < all.length && (read <= turnAt || isInTurn(read)); read++) {
+      const { node, what } = all[read]!;
+      if (cards.has(node)) latest.set(node, cardAfter(latest.get(node) ?? cards.get(node)!, what));
+    }
+    for (const [node, card] of latest) {
+      if (!isSame(card, cards.get(node))) add({ on: 'card', node, card });
+      cards.set(node, card);
+    }
+  };
+
   const addGap = (place: number): void => {
-    if (place === story.gap?.before) add({ on: 'step', step: 'gap', words: story.gap.words });
+    if (place !== story.gap?.before) return;
+    add({ on: 'step', step: 'gap', words: story.gap.words + (hasHint ? `; ${GAP_HINT}` : '') });
   };
   const stepStarts: number[] = [];
   const noteSteps = (until: number): void => {
@@ -157,10 +217,13 @@ export const recordingOf = (world: World, stepsAt?: readonly number[]): Recordin
     noteSteps(turn.at);
     [atMs, lastTurnAt] = [turn.atMs, events.length];
     if (turn.cause) places.set(turn.at, add(happeningOf(turn.node, turn.cause)));
-    for (const effect of turn.effects) addEffect(turn.node, effect);
+    const crashes = has(turn, 'crash');
+    for (const effect of turn.effects) addEffect(turn.node, effect, crashes);
+    if (turn.cause) updateCards(turn.at);
   }
   addGap(story.turns.length);
   noteSteps(world.nodes.events.length);
+  updateCards(Infinity);
 
   const lastTurn = { at: lastTurnAt, node: story.turns.at(-1)?.node };
   return {
