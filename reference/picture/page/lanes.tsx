@@ -48,6 +48,7 @@ export const Lanes = (props: LanesProps) => {
   const Label = cards ? NodeMessageLabels : replicas ? MessageLabels : ArrowLabel;
   const chosen = layout.rowOf(at);
   const laterPx = chosen.bottom + (at === all.bad ? notePx : 0);
+  const lanesToPx = Math.max(fromPx, Math.min(toPx, lanesEndPx(all, layout)));
   const waiting = near.filter(({ moment, ends }) => moment <= at && ends[0]?.as === 'waits');
   return (
     <>
@@ -80,7 +81,7 @@ export const Lanes = (props: LanesProps) => {
             <Trouble key={row.first} {...{ all, layout, row }} />
           ))}
           {lanes.map(({ x }) => (
-            <line key={x} class="lane" x1={x} x2={x} y1={fromPx} y2={toPx} />
+            <line key={x} class="lane" x1={x} x2={x} y1={fromPx} y2={lanesToPx} />
           ))}
           {shown.map((row) => (
             <LeaderLines key={row.first} {...{ all, layout, row }} />
@@ -118,6 +119,13 @@ export const Lanes = (props: LanesProps) => {
       {ofMessage && <Waiting arrows={waiting} {...{ all, layout, ofMessage }} />}
     </>
   );
+};
+
+/** A run of any protocol ends at its failure, so the lanes end above the note if no node acts after it. */
+const lanesEndPx = ({ recording, moments, bad }: Moments, { rowOf }: Layout): number => {
+  const end = moments.length - 1;
+  if (!recording.cards || bad === undefined || bad < end - 1) return Infinity;
+  return bad === end ? rowOf(end).top : rowOf(bad).bottom;
 };
 
 /** The kinds of moment that get a line across the drawing. */

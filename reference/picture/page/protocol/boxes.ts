@@ -43,7 +43,9 @@ const linesOf = (text: string, length: number): number => {
   return lines;
 };
 
-const boxOf = (columns: Columns, node: string, text: string): Box | undefined => {
+const boxOf = (columns: Columns, node: string, words: string): Box | undefined => {
+  // A browser would break a line after the hyphen of an arrow.
+  const text = words.replaceAll(' -> ', ' → ');
   const { lanes, betweenPx, widthPx, isCompact } = columns;
   const x = lanes.find(({ name }) => name === node)?.x;
   if (x === undefined) return undefined;

@@ -102,13 +102,15 @@ const describeNode = (
   habits: Habits,
   lastTurn: Turn | undefined,
 ): [Turn, DescribedEffect[]][] => {
-  const firstView = turns.find(({ turn }) => turn.cause?.on === 'start')?.after;
-  const emptyDisk = habits.showsDisk ? firstView : undefined;
+  const start = turns.find(({ turn }) => turn.cause?.on === 'start');
+  const emptyDisk =
+    habits.showsDisk && start && !has(start.turn, 'store') ? start.after : undefined;
+  const stateOn = (disk: unknown): unknown => (disk === undefined ? emptyDisk : disk);
   /** The disk now, and when the view was last read. A crash within a turn delays that until the restart. */
   let [disk, viewedDisk]: unknown[] = [];
 
   const storeText = (value: unknown): string => {
-    const changes = diff(disk ?? emptyDisk, value);
+    const changes = diff(stateOn(disk), value);
     if (changes.length > 0) return `stores ${changesText(changes)}`;
     return disk === undefined ? `stores ${stateText(value)}` : 'stores the same again';
   };
@@ -124,7 +126,7 @@ const describeNode = (
 
   const viewText = (viewed: ViewedTurn): string => {
     const { turn, before, after, elapsedMs } = viewed;
-    const [oldDisk, hasStored] = [viewedDisk ?? emptyDisk, disk !== viewedDisk];
+    const [oldDisk, hasStored] = [stateOn(viewedDisk), disk !== viewedDisk];
     viewedDisk = disk;
     const isRestart = turn.cause?.on === 'restart';
     const stored = hasStored ? diff(oldDisk ?? before, disk) : [];
@@ -136,7 +138,7 @@ const describeNode = (
         !storedByKey.get(change.path.at(-1))?.some((other) => repeats(change, other)) &&
         !(habits.clockPaths.has(change.path.join()) && isTick(change, elapsedMs)),
     );
-    const isUnstored = habits.showsDisk && !isRestart && !isSame(after, disk ?? emptyDisk);
+    const isUnstored = habits.showsDisk && !isRestart && !isSame(after, stateOn(disk));
     const verb = isUnstored ? 'now shows, without a store,' : 'now shows';
     const stale = hasStored
       ? staleParts(viewed, isRestart ? (oldDisk ?? before) : oldDisk, disk)

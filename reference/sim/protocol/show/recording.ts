@@ -92,11 +92,10 @@ export const recordingOf = (
   const story = storyOf(world, detail);
   const names = detail === 'needed' ? namesIn(world, story) : world.nodes.names;
   const cards = new Map<string, Card>(names.map((name) => [name, { view: [] }]));
-  const plainStarts = new Set(story.starts.map(({ node }) => node));
-  for (const { node, effects } of turnsOf(world.nodes.events).filter(
-    ({ cause }) => cause?.on === 'start',
-  ))
-    if (cards.has(node) && plainStarts.has(node))
+  // The view of a start is missing among its effects if it only repeats the disk.
+  const startsAt = new Set(story.starts.map(({ at }) => at));
+  for (const { at, node, effects } of turnsOf(world.nodes.events))
+    if (startsAt.has(at) && cards.has(node))
       cards.set(node, effects.reduce(cardAfter, { view: [] }));
   const firstCards = Object.fromEntries(cards);
   const trueFates = fatesIn(world.nodes.events.map(({ what }) => what));

@@ -45,7 +45,7 @@ it('has cards, fields, stores, crashes, calls, and ends at the answer that break
     'b receives put {number: 2} from a.',
     'b stores 2.',
     'b sends a done {number: 2}.',
-    'b now shows {value: 2}.',
+    'b now shows value: 0 -> 2.',
     'b crashes.',
     'b is stopped, and the message is lost.',
     'b restarts.',
@@ -76,7 +76,7 @@ it('of a liveness law leaves repeats out, says so, and has the last views', () =
   };
   const world = played(pair(code, { eventually: { never: () => false } }), 'calm');
   expect(failureText(world, [])).toMatch(
-    /\(\d+ more events are left out\)\nIn the end, a shows 100\n/,
+    /\(\d+ more events are left out; the option allEvents: true shows them\)\nIn the end, a, b show 100\n/,
   );
   const { moments, bad } = momentsOf(recordingOf(world));
   expect(moments.length).toBeLessThan(120);
@@ -84,6 +84,18 @@ it('of a liveness law leaves repeats out, says so, and has the last views', () =
     kind: 'end',
     nodes: [{ card: { view: ['100'] } }, { card: { view: ['100'] } }],
   });
+});
+
+it('has the state on the card, although the view only repeats a store', () => {
+  const code = (host, state = { count: 0 }) => ({
+    view: () => state,
+    request: () => host.store((state = { count: 1 })),
+  });
+  const { moments } = momentsOf(recordingOf(played(pair(code), 'ask a 1')));
+  expect(moments.slice(0, -1).map(({ words, nodes }) => [words, nodes[0].card])).toEqual([
+    ['a is asked: 1.', { view: ['count: 0'] }],
+    ['a stores count: 0 -> 1.', { view: ['count: 1'], stored: '{count: 1}' }],
+  ]);
 });
 
 it('the world needs no module of Node.js and no package', async () => {

@@ -27,7 +27,9 @@ describe('the search', () => {
   });
 
   it('crashes a node between a send and a store, and passes the other order', () => {
-    expect(explore(election('after')).text).toMatch(/sends yes to \w; crashes\n/);
+    expect(explore(election('after')).text).toMatch(
+      /sends yes to \w; crashes before it stores true\n/,
+    );
     expect(explore(election('before'), { runs: 300 })).toBeUndefined();
   });
 
