@@ -14,8 +14,8 @@ export const hasParts = (effect: Effect | undefined): effect is Effect & { value
   effect?.on === 'store' && isRecord(effect.value) && Object.values(effect.value).some(isObject);
 
 /**
- * `{ended: [c1.1], ...}` if all changes are in this field. A list, and an object that has lost a field, are shown whole.
- * `depth` is the length of the path to `value`.
+ * `{ended: [c1.1], ...}` if all changes are in this field. A list, and an object that has lost a field, are shown
+ * whole. `depth` is the length of the path to `value`.
  */
 const partsText = (value: unknown, changes: readonly Change[], depth = 0): string => {
   const isWhole = changes.some(

@@ -83,6 +83,14 @@ export const Lanes = (props: LanesProps) => {
           {lanes.map(({ x }) => (
             <line key={x} class="lane" x1={x} x2={x} y1={fromPx} y2={lanesToPx} />
           ))}
+          {cards && all.bad !== undefined && (
+            <rect
+              class="behind-note"
+              y={layout.rowOf(all.bad).bottom}
+              width={widthPx}
+              height={notePx}
+            />
+          )}
           {shown.map((row) => (
             <LeaderLines key={row.first} {...{ all, layout, row }} />
           ))}

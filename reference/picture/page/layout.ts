@@ -1,11 +1,7 @@
 /** Pure functions that lay out the space-time diagram of a run, in pixels. Each node has a lane, and time runs down. */
 import { momentAt, partsOf, type Moments } from '../moments.ts';
-import { deedBoxOf, labelBoxOf, type Columns } from './protocol/boxes.ts';
-
-export interface Lane {
-  readonly name: string;
-  readonly x: number;
-}
+import type { Columns } from './columns.ts';
+import { deedBoxOf, labelBoxOf } from './protocol/boxes.ts';
 
 /** A row of the drawing: one moment, or several that happen at nodes without a lane. */
 export interface DrawingRow {
@@ -41,15 +37,10 @@ export interface Arrow {
   readonly bottom: number;
 }
 
-export interface Layout {
-  readonly lanes: readonly Lane[];
+export interface Layout extends Columns {
   /** How many nodes have no lane. */
   readonly folded: number;
-  readonly betweenPx: number;
-  readonly widthPx: number;
   readonly heightPx: number;
-  /** Blocks show an initial and a number, not the whole name. */
-  readonly isCompact: boolean;
   readonly rows: readonly DrawingRow[];
   readonly arrows: readonly Arrow[];
   readonly rowOf: (moment: number) => DrawingRow;

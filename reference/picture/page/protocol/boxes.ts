@@ -3,7 +3,7 @@
  * (`reference/sim/protocol/`). A box stands on the lane of its node, and ends before the lanes of the neighbours.
  */
 import type { Moments } from '../../moments.ts';
-import type { End, Layout } from '../layout.ts';
+import type { Columns } from '../columns.ts';
 
 /** The height of a line, as in the style sheet. */
 const LINE_PX = 15;
@@ -17,13 +17,11 @@ const [FRAME_PX, COMPACT_FRAME_PX] = [16, 8];
 const [CLEARANCE_PX, COMPACT_CLEARANCE_PX] = [14, 4];
 const WIDTH_MAX_PX = 560;
 
-/** The horizontal part of a layout. */
-export type Columns = Pick<Layout, 'lanes' | 'betweenPx' | 'widthPx' | 'isCompact'>;
-
 /** A text on a lane, and the room that it has. */
 export interface Box {
   readonly text: string;
-  /** The position of the lane. */
+  readonly node: string;
+  /** The position of the node's lane. */
   readonly x: number;
   /** The box stays between these positions. */
   readonly leftPx: number;
@@ -59,7 +57,7 @@ const boxOf = (columns: Columns, node: string, words: string): Box | undefined =
     : [FRAME_PX, LETTER_PX];
   const length = Math.max(1, Math.floor((rightPx - leftPx - framePx) / letterPx));
   const lines = Math.min(LINES_MAX, linesOf(text, length));
-  return { text, x, leftPx, rightPx, lines, extraPx: LINE_PX * (lines - 1) };
+  return { text, node, x, leftPx, rightPx, lines, extraPx: LINE_PX * (lines - 1) };
 };
 
 /**
@@ -92,20 +90,21 @@ export const deedBoxOf = (
 };
 
 /**
- * The label of the message that this event sends, on the lane of its receiver. It names the fate of the message in words,
- * because the page of a user's own protocol has no lab that explains its symbols.
+ * The label of the message that this event sends: on the lane of its receiver, or of its sender while it waits. It
+ * names the fate of the message, because the page of a user's own protocol has no lab that explains its symbols.
  */
 export const labelBoxOf = (
   { recording: { events } }: Moments,
   event: number,
-  { as, isCopy }: Pick<End, 'as' | 'isCopy'>,
+  { as, isCopy }: { readonly as: 'arrives' | 'lost' | 'waits'; readonly isCopy?: boolean },
   columns: Columns,
 ): Box | undefined => {
   const say = events[event];
   if (say?.on !== 'say') return undefined;
   const remark = { arrives: isCopy ? ', again' : '', lost: ', lost', waits: ', held back' }[as];
   const text = say.said.text! + remark;
-  return boxOf(columns, say.to, text) ?? boxOf(columns, say.node, text);
+  const [near, far] = as === 'waits' ? [say.node, say.to] : [say.to, say.node];
+  return boxOf(columns, near, text) ?? boxOf(columns, far, text);
 };
 
 /** The properties with which the style sheet places a box. It is centred on `x`, as far as its room allows. */

@@ -69,7 +69,7 @@ export const NodeDeed = ({ all, layout, row, box }: DeedProps) => {
   return (
     <div
       class="change deed"
-      data-node={happened.node}
+      data-node={box.node}
       data-kind={happened.on === 'act' ? happened.reaction.effect : happened.on}
       data-wrong={row.last === all.bad || undefined}
       data-compact={layout.isCompact || undefined}
@@ -80,19 +80,20 @@ export const NodeDeed = ({ all, layout, row, box }: DeedProps) => {
   );
 };
 
-/** Draws the label of a message above the last part of its arrow. */
+/** Draws the label of a message above its arrow. */
 export const NodeMessageLabels = (props: ArrowProps) => {
   const { all, arrow, layout } = props;
   const { said, direction, gapPx } = placesOf(props);
   return arrow.ends.map((end) => {
     const box = labelBoxOf(all, arrow.event, end, layout);
     if (!box) return null;
-    const style = boxStyle(box, box.x - (direction * gapPx) / 2);
+    const side = box.node === said.to ? -direction : direction;
+    const style = boxStyle(box, box.x + (side * gapPx) / 2);
     return (
       <div
         class="message"
         key={end.moment}
-        data-node={said.to}
+        data-node={box.node}
         data-compact={layout.isCompact || undefined}
         style={{ top: `${layout.rowOf(end.moment).middle}px`, ...style }}
       >

@@ -29,7 +29,7 @@ const viewedTurns = (member: Member, turns: readonly Turn[]): ViewedTurn[] => {
   });
 };
 
-/** Whether these nodes store exactly what they show. Then their first view is the state for which an empty disk stands. */
+/** Whether these nodes store exactly what they show. Then an empty disk stands for their first view. */
 const showsDisk = (turns: readonly ViewedTurn[]): boolean => {
   const storing = turns.filter(({ turn }) => has(turn, 'store') && !has(turn, 'crash'));
   return (
@@ -64,8 +64,8 @@ const repeats = (shown: Change, stored: Change): boolean => {
 };
 
 /**
- * Whether the view has followed the whole disk, or one of its fields. A number on a disk that was empty is no evidence of
- * that, because counters often agree by chance.
+ * Whether the view has followed the whole disk, or one of its fields. A number on a disk that was empty is no evidence
+ * of that, because counters often agree by chance.
  */
 const followsDisk = ({ before, after }: ViewedTurn, oldDisk: unknown, disk: unknown): boolean =>
   isSame(after, disk) ||
@@ -131,9 +131,8 @@ const describeNode = (
     const isRestart = turn.cause?.on === 'restart';
     const stored = hasStored ? diff(oldDisk ?? before, disk) : [];
     const storedByKey = Map.groupBy(stored, ({ path }) => path.at(-1));
-    const news = (
-      hasStored && followsDisk(viewed, oldDisk, disk) ? [] : diff(before, after)
-    ).filter(
+    const changes = hasStored && followsDisk(viewed, oldDisk, disk) ? [] : diff(before, after);
+    const news = changes.filter(
       (change) =>
         !storedByKey.get(change.path.at(-1))?.some((other) => repeats(change, other)) &&
         !(habits.clockPaths.has(change.path.join()) && isTick(change, elapsedMs)),

@@ -55,22 +55,23 @@ const foundIn = (
   events: readonly Event[],
   lastTurn: { readonly at: number; readonly node: string | undefined },
 ): Found => {
-  const { message: headline, saw, where } = world.broken!;
+  const { law, message: headline, saw, where } = world.broken!;
   // Properties see answers and outputs, so the last of these in the turn is the one that violates the property.
   const seenAt = events.findLastIndex(
     (event) => event.on === 'return' || (event.on === 'act' && event.reaction.effect === 'emit'),
   );
-  const isSeen = seenAt >= lastTurn.at && breaksAlways(world);
+  // An invariant may read views, so it is the last change of a node's state that violates it.
+  const changedAt = events.findLastIndex(({ on }) => on === 'act');
+  const isInvariant = Object.hasOwn(world.subject.protocol.invariants ?? {}, law);
+  const causeAt = breaksAlways(world) ? seenAt : isInvariant ? changedAt : -1;
+  const event = causeAt >= lastTurn.at ? causeAt : events.findLastIndex(({ on }) => on !== 'card');
   const { node } = lastTurn;
   return {
     headline,
     ...(saw !== undefined && { saw }),
     // The folder is removed from the path, because people share these pages.
     ...(where !== undefined && { where: where.replace(/^.*[\\/]/, '') }),
-    ...(world.endsInTurn &&
-      node && {
-        about: { node, event: isSeen ? seenAt : events.findLastIndex(({ on }) => on !== 'card') },
-      }),
+    ...(world.endsInTurn && node && { about: { node, event } }),
   };
 };
 
@@ -217,8 +218,12 @@ export const recordingOf = (
     [atMs, lastTurnAt] = [turn.atMs, events.length];
     if (turn.cause) places.set(turn.at, add(happeningOf(turn.node, turn.cause)));
     const crashes = has(turn, 'crash');
-    for (const effect of turn.effects) addEffect(turn.node, effect, crashes);
+    // The cards follow at the turn's last change of state, and do not wait for the messages after it.
+    const changesEnd =
+      turn.effects.findLastIndex(({ on }) => on === 'store' || on === 'emit' || on === 'view') + 1;
+    for (const effect of turn.effects.slice(0, changesEnd)) addEffect(turn.node, effect, crashes);
     if (turn.cause) updateCards(turn.at);
+    for (const effect of turn.effects.slice(changesEnd)) addEffect(turn.node, effect, crashes);
   }
   addGap(story.turns.length);
   noteSteps(world.nodes.events.length);

@@ -75,11 +75,10 @@ const traceLines = (world: World, { turns, gap }: Story, detail: Detail): string
 
 /** A line for each different state: `In the end, a, b show 0`. */
 const stateLines = (when: string, verb: string, states: readonly [string, unknown][]): string[] =>
-  Array.from(
-    Map.groupBy(states, ([, state]) => JSON.stringify(state)).values(),
-    (alike) =>
-      `${when}, ${alike.map(([node]) => node).join(', ')} ${verb}${alike.length > 1 ? '' : 's'} ${stateText(alike[0]![1])}`,
-  );
+  Array.from(Map.groupBy(states, ([, state]) => JSON.stringify(state)).values(), (alike) => {
+    const names = alike.map(([node]) => node).join(', ');
+    return `${when}, ${names} ${verb}${alike.length > 1 ? '' : 's'} ${stateText(alike[0]![1])}`;
+  });
 
 /**
  * The states from which the changes in the trace start, if they have parts. An invariant may also read the view of a

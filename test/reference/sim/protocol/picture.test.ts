@@ -86,13 +86,17 @@ it('of a liveness law leaves repeats out, says so, and has the last views', () =
   });
 });
 
-it('has the state on the card, although the view only repeats a store', () => {
+it('marks the store that breaks an invariant, and has the view on the card from then on', () => {
   const code = (host, state = { count: 0 }) => ({
     view: () => state,
-    request: () => host.store((state = { count: 1 })),
+    request() {
+      host.store((state = { count: 1 }));
+      host.send('b', 'done');
+    },
   });
-  const { moments } = momentsOf(recordingOf(played(pair(code), 'ask a 1')));
-  expect(moments.slice(0, -1).map(({ words, nodes }) => [words, nodes[0].card])).toEqual([
+  const invariants = { zero: ({ views }) => views.a.count === 0 };
+  const { moments, bad } = momentsOf(recordingOf(played(pair(code, { invariants }), 'ask a 1')));
+  expect(moments.slice(0, bad + 1).map(({ words, nodes }) => [words, nodes[0].card])).toEqual([
     ['a is asked: 1.', { view: ['count: 0'] }],
     ['a stores count: 0 -> 1.', { view: ['count: 1'], stored: '{count: 1}' }],
   ]);
