@@ -67,9 +67,12 @@ const neededIn = (
 /** The story of a run that is shown. */
 export const storyOf = (world: World, detail: Detail = 'needed'): Story => {
   const { nodes, endsInTurn } = world;
-  const all = withChanges(world, turnsOf(nodes.events), detail === 'all').filter(
+  const plain = turnsOf(nodes.events);
+  const all = withChanges(world, plain, detail === 'all').filter(
     ({ cause, effects }) => cause !== undefined || effects.length > 0,
   );
+  // The tick of a clock is news after all, if nothing else happens when the run fails.
+  if (endsInTurn && all.at(-1)?.atMs !== plain.at(-1)?.atMs) all.push(plain.at(-1)!);
   if (detail === 'all') return { turns: all, starts: [], gap: undefined };
   const isLast = (turn: Turn): boolean => endsInTurn && turn === all.at(-1);
   const isPlainStart = (turn: Turn): boolean =>

@@ -110,6 +110,13 @@ it('leaves out the ticks of a clock, but not what else time changes', () => {
   ).toEqual(Array(2).fill('now shows isLate: false -> true'));
 });
 
+it('has the tick of a clock that breaks an invariant', () => {
+  const code = (host) => ({ view: () => host.now() });
+  const invariants = { early: ({ views }) => views.b < 500 };
+  const { text } = explore(pair(code, { invariants }), { replay: 'v1 0; ask a 1; wait 700' });
+  expect(text).toContain('\n> 0.7 s  b now shows 700\n');
+});
+
 it('has the states at the start, and marks the turn that fails although other views tick', () => {
   const code = (host, done = false) => {
     if (host.self === 'a') host.setTimer('t', 100);
