@@ -1,15 +1,17 @@
-/** `explore`: which planted mistakes the search finds in a second, and whether correct protocols raise an alarm. */
-import { smallest } from '#reference/sim/protocol/search/replay.ts';
+/** `explore`: its speed, which planted mistakes the search finds in a second, and whether correct protocols raise an alarm. */
 import { Search } from '#reference/sim/protocol/search/search.ts';
 import type { Protocol } from '#contracts/protocol.ts';
 import type { World } from '#reference/sim/protocol/world.ts';
 import type { Sample } from '#test/support/protocols/sample.ts';
 import { SAMPLES } from '#test/support/protocols/samples.ts';
+import { measureSpeed, SPEED_METHOD } from './explore-speed.ts';
 import { median } from './measure.ts';
 import type { Bench, Figure } from './report.ts';
 
 const SEEDS = ['1', '2', '3', '4', '5'];
 const BUDGET_MS = 1_000;
+/** The default of `explore`, on which the budget of shrinking depends. */
+const RUNS = 2_000;
 
 const processorMs = (): number => {
   const { user, system } = process.cpuUsage();
@@ -29,11 +31,12 @@ const searchFor = (protocols: readonly Protocol[], seed: string, budgetMs: numbe
 
 const measureMistake = (sample: Sample, variant: string) => {
   const found = SEEDS.map((seed) => searchFor(sample.protocols(variant), seed, BUDGET_MS)).flatMap(
-    ({ failing, spentMs }) => {
+    ({ failing, runs, searches, spentMs }) => {
       if (!failing) return [];
       const beganMs = processorMs();
       // This throws unless the text of the shrunk run replays it.
-      const steps = smallest(failing).steps.length;
+      const steps = searches[(runs - 1) % searches.length]!.shortest(failing, runs - 1, RUNS).steps
+        .length;
       return [{ spentMs, steps, shrinkMs: processorMs() - beganMs }];
     },
   );
@@ -46,6 +49,10 @@ const measureMistakes = (title: string, kind: 'mistakes' | 'laterMistakes'): Fig
   );
   const missed = all.filter(({ found }) => found.length < SEEDS.length);
   const finds = all.flatMap(({ found }) => found);
+  const uneven = all.filter(({ found }) => {
+    const sizes = found.map(({ steps }) => steps);
+    return sizes.length > 0 && Math.max(...sizes) >= 1.5 * Math.min(...sizes);
+  });
   const spread = (name: string, field: keyof (typeof finds)[number], unit: Figure['unit']) => {
     const values = finds.map((each) => each[field]);
     return [
@@ -63,6 +70,7 @@ const measureMistakes = (title: string, kind: 'mistakes' | 'laterMistakes'): Fig
     ...spread('search', 'spentMs', 'ms'),
     ...spread('shrinking', 'shrinkMs', 'ms'),
     ...spread('steps of a shrunk run', 'steps', ''),
+    { name: '  mistakes whose seeds differ by half', value: uneven.length, unit: '' },
   ];
 };
 
@@ -81,14 +89,17 @@ const measureCorrect = (budgetMs: number): Figure[] => {
 };
 
 export const explore: Bench = {
-  summary: 'find planted mistakes in seven protocols, and none in their correct variants',
+  summary:
+    'runs a second; find planted mistakes in eight protocols, and none in their correct variants',
   run: async ({ full }) => ({
     name: 'explore',
     about: [
       `a mistake is found if each of ${SEEDS.length} seeds finds it within ${BUDGET_MS} ms of processor time`,
       `each correct program is searched for ${full ? 'a minute' : 'a second'}; the protocols are in test/support/protocols/`,
+      SPEED_METHOD,
     ],
     figures: [
+      ...(await measureSpeed()),
       ...measureCorrect(full ? 60_000 : 1_000),
       ...measureMistakes('mistakes', 'mistakes'),
       ...measureMistakes('mistakes that were written after the tuning', 'laterMistakes'),

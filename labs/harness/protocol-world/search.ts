@@ -91,7 +91,11 @@ const folded = (cluster: Cluster, failing: World, schedule: Schedule): Schedule 
 export const scheduleOf = (cluster: Cluster, codeOf: CodeOf, random: RandomRun): Schedule =>
   quietly(() => {
     const whole = playRandom(cluster, codeOf, random);
-    const { subject, seed, steps: taken } = whole.broken ? shrink(whole, SHRINK_EVENTS_MAX) : whole;
+    const {
+      subject,
+      seed,
+      steps: taken,
+    } = whole.broken ? shrink(whole, { events: SHRINK_EVENTS_MAX }) : whole;
     const steps: string[] = [];
     new World(subject, seed).play((world) => {
       for (const step of taken) {

@@ -1,7 +1,6 @@
 /** Replays a run of `explore`, the simulator for any protocol, so that it can be shown. */
 import { parseReplay, replayText, stepText, type Replay } from '../steps.ts';
 import { World, type Subject } from '../world.ts';
-import { shrink } from './shrink.ts';
 
 /**
  * Plays exactly these steps, and checks the history with the whole budget. Skipping an impossible step would play
@@ -30,11 +29,11 @@ export const replay = (subject: Subject, given: Replay): World => {
   return whole.broken!.isSameAs(cutOff.broken) ? cutOff : whole;
 };
 
-/** Shrinks a failing run, and plays the result from its replay text, as the user will. */
-export const smallest = (failing: World): World => {
+/** Plays a failing run from its replay text, as the user will. Throws unless it fails in the same way. */
+export const reproduced = (failing: World): World => {
   let cause;
   try {
-    const shown = replay(failing.subject, parseReplay(replayText(shrink(failing))));
+    const shown = replay(failing.subject, parseReplay(replayText(failing)));
     if (failing.broken!.isSameAs(shown.broken)) return shown;
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;

@@ -1,15 +1,17 @@
 /** The search of `explore`, the simulator for any protocol: looks for a failing run, and shrinks it. */
 import { Tally } from '../tally.ts';
 import type { Subject, World } from '../world.ts';
-import { attempt, type Attempt } from './attempt.ts';
-import { smallest } from './replay.ts';
+import { attempt } from './attempt.ts';
+import { reproduced } from './replay.ts';
+import { shortestLike } from './shortest.ts';
+import { shrink } from './shrink.ts';
 import { doubtfulCore, openRequestsIn, undecidedError } from './undecided.ts';
 
 /**
- * If a shrunk run has more than `SHORT_STEPS_MAX` steps, the search goes on for `MORE_RUNS` runs, or until
- * `MORE_FAILURES` more have failed.
+ * The search for a shorter failure gets this many events for each run that the user has allowed, because few runs are
+ * a sign of slow nodes. More than `RESTART_EVENTS_MAX` would rarely help.
  */
-const [SHORT_STEPS_MAX, MORE_RUNS, MORE_FAILURES] = [12, 300, 3];
+const [RESTART_EVENTS_PER_RUN, RESTART_EVENTS_MAX] = [100, 200_000];
 
 export class Search {
   /** What has happened in the runs so far. */
@@ -34,12 +36,13 @@ export class Search {
       if (failing) return this.shortest(failing, run, runs);
     }
     const core = this.examineWidest();
-    return core && smallest(core);
+    return core && reproduced(shrink(core));
   }
 
   /** Plays the run with this number, and returns it if it fails. */
   tryRun(run: number): World | undefined {
-    const { world, original } = this.attempt(run);
+    const hopelessOpenMax = this.widest?.open ?? 0;
+    const { world, original } = attempt(this.subject, this.seed, run, { hopelessOpenMax });
     world.nodes.verifyViews();
     this.tally.add(world, original !== undefined);
     if (world.isUndecided) this.undecidable ??= world;
@@ -63,21 +66,12 @@ export class Search {
     return this.undecidable ? undecidedError(this.undecidable) : this.tally.doubt();
   }
 
-  private attempt(run: number): Attempt {
-    return attempt(this.subject, this.seed, run, { hopelessOpenMax: this.widest?.open ?? 0 });
-  }
-
-  /** The shortest of the failing run with this number and the next few that fail in the same way, all shrunk. */
-  private shortest(first: World, firstRun: number, runs: number): World {
-    let [best, failures] = [smallest(first), 0];
-    for (let run = firstRun + 1; run < Math.min(runs, firstRun + MORE_RUNS); run++) {
-      if (best.steps.length <= SHORT_STEPS_MAX || failures === MORE_FAILURES) break;
-      const { world } = this.attempt(run);
-      if (!first.broken!.isSameAs(world.broken)) continue;
-      failures++;
-      const other = smallest(world);
-      if (other.steps.length < best.steps.length) best = other;
-    }
-    return best;
+  /** The shortest run that is found to fail like this one, which has the number `run` among `runs`. */
+  shortest(failing: World, run: number, runs: number): World {
+    let next = run;
+    const nextRun = (eventsMax: number): World =>
+      attempt(this.subject, this.seed, ++next, { eventsMax, hopelessOpenMax: Infinity }).world;
+    const eventsMax = Math.min(RESTART_EVENTS_PER_RUN * runs, RESTART_EVENTS_MAX);
+    return reproduced(shortestLike(failing, nextRun, eventsMax));
   }
 }

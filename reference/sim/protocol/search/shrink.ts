@@ -82,10 +82,12 @@ export const shrinkWhile = (
   return best;
 };
 
-export const shrink = (failing: World, eventsMax = EVENTS_MAX): World => {
+/** Takes the events that it plays from `budget`. If a `calm` is left, its steps are shrunk with as many again. */
+export const shrink = (failing: World, budget = { events: EVENTS_MAX }): World => {
   const { subject, seed } = failing;
+  const eventsMax = budget.events;
   const failsAlike = ({ broken }: World): boolean => failing.broken!.isSameAs(broken);
-  const small = shrinkWhile(failing, failsAlike, { events: eventsMax });
+  const small = shrinkWhile(failing, failsAlike, budget);
   const needsCalm = !small.endsInTurn || small.broken!.law === COMES_TO_REST;
   if (needsCalm || small.steps.at(-1)?.verb !== 'calm') return small;
   // A safety property that is violated after the faults needs only a few of the messages that `calm` delivers.

@@ -5,7 +5,7 @@ import { SAMPLES } from '#test/support/protocols/samples.ts';
 
 const sample = (name) => SAMPLES.find((each) => each.name === name);
 
-describe('seven protocols', () => {
+describe('eight protocols', () => {
   it.each([
     ['register', 'acknowledges-first', 'linearizable'],
     ['commit', 'never-inquires', 'answered'],
@@ -14,6 +14,7 @@ describe('seven protocols', () => {
     ['lease', 'no-margin-for-drift', 'one primary'],
     ['swim', 'timer-not-cancelled', 'suspected before dead'],
     ['snapshot', 'markers-leave-later', 'no money is made or lost'],
+    ['shard', 'sending-not-stored', 'one owner'],
   ])('%s with %s breaks "%s", and its replay shows the same', (name, mistake, law) => {
     const [protocol] = sample(name).protocols(mistake);
     const failure = explore(protocol);
