@@ -28,6 +28,8 @@ export class Judge {
   private readonly always: readonly Law[];
   /** The revision of history and outputs that was judged last. */
   private revision = -1;
+  /** The value of `isFaultless` that was judged last. */
+  private wasFaultless = true;
 
   constructor(subject: Judging, nodes: Nodes) {
     [this.subject, this.nodes] = [subject, nodes];
@@ -42,10 +44,16 @@ export class Judge {
     return this.historyChecks.entries().find(([, { isUndecided }]) => isUndecided)?.[0];
   }
 
+  /** Whether a law could see anything new, if only time has passed since `afterTurn`. */
+  get seesTime(): boolean {
+    return this.nodes.hasClockViews || this.isFaultless !== this.wasFaultless;
+  }
+
   /** Throws `Broken` for the first safety property that is violated now. */
   afterTurn(): void {
     const hasNews = this.revision !== this.nodes.revision;
     this.revision = this.nodes.revision;
+    this.wasFaultless = this.isFaultless;
     this.judge(this.invariants, QUICK_STEPS_MAX);
     if (hasNews && !this.subject.judgesAlwaysOnce) this.judge(this.always, 0);
     this.sometimes.judge(this.isFaultless, hasNews);

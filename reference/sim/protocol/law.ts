@@ -2,7 +2,7 @@
 import { copyOf } from './copy.ts';
 import { withHistoryCheck, type HistoryCheck } from './history-check.ts';
 import type { Nodes } from './nodes.ts';
-import { Run, RunWithViews } from './run.ts';
+import { LazyRun, Run, Unusable } from './run.ts';
 import { verdictOf, type Verdict } from './verdict.ts';
 import type { Laws, ProtocolRun } from '#contracts/protocol.ts';
 
@@ -44,17 +44,28 @@ export class Law {
   }
 
   private call(isFaultless: boolean, check: HistoryCheck): Verdict {
-    const { name, predicate, nodes } = this;
-    const run = this.mayReadViews
-      ? new RunWithViews(nodes, isFaultless, this.onViews)
-      : new Run(nodes, isFaultless);
+    const { name, predicate } = this;
+    const run = this.run(isFaultless);
     return withHistoryCheck(check, () => verdictOf(name, () => predicate(run)));
   }
 
-  private readonly onViews = (views: ProtocolRun['views']): unknown => {
+  /** Views are read only for a law that wants them. A getter finds that out, but it is too slow for every turn. */
+  private run(isFaultless: boolean): ProtocolRun {
+    if (!this.mayReadViews) return new Run(this.nodes, isFaultless);
+    if (!this.hasReadViews) return new LazyRun(this.nodes, isFaultless, () => this.views());
+    const { faultless, history, outputs, mayKnow } = new Run(this.nodes, isFaultless);
+    return { faultless, history, outputs, mayKnow, views: this.views() };
+  }
+
+  private views(): ProtocolRun['views'] {
     this.hasReadViews = true;
-    return this.needsCopies ? copyOf(views) : views;
-  };
+    try {
+      const views = Object.fromEntries(this.nodes.views());
+      return (this.needsCopies ? copyOf(views) : views) as ProtocolRun['views'];
+    } catch (error) {
+      throw new Unusable((error as Error).message, { cause: (error as Error).cause });
+    }
+  }
 }
 
 /** The laws of one group, for one run. */

@@ -48,6 +48,8 @@ export class Nodes {
   readonly mayKnow = mayKnowIn(this.events);
   /** Grows whenever `history` or `outputs` change. */
   revision = 0;
+  /** Whether a view has read the clock, so that it can change without a turn. */
+  hasClockViews = false;
   nowMs = 0;
   trap: Trap | undefined;
 
@@ -196,6 +198,7 @@ export class Nodes {
     try {
       member.viewUntilMs = Infinity;
       const view = member.handlers!.view!();
+      this.hasClockViews ||= member.viewUntilMs < Infinity;
       const earlier = member.view;
       member.view = view === undefined ? view : checkedSnapshot(view, 'returns a value');
       return frozenValueOf(member.view, earlier);

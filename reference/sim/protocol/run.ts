@@ -19,6 +19,7 @@ export class Run implements ProtocolRun {
     this.mayKnow = nodes.mayKnow;
   }
 
+  /** It is inherited, so that a law can still copy its run with a spread. */
   get views(): ProtocolRun['views'] {
     throw new Unusable(
       'A law in "always" reads views. Move it to "invariants", which may read them.',
@@ -26,32 +27,21 @@ export class Run implements ProtocolRun {
   }
 }
 
-/** The run so far, with the views of the running nodes. */
-export class RunWithViews extends Run {
-  /** An own property, so that a law that copies its run with a spread keeps the views. */
+/** The run so far, which gets its views only if a property reads them. */
+export class LazyRun extends Run {
+  /** An own property survives a spread. All runs share it, because a getter for each would keep old runs in memory. */
   static readonly #VIEWS: PropertyDescriptor = {
     enumerable: true,
-    get(this: RunWithViews) {
-      return this.#read();
+    get(this: LazyRun) {
+      return this.#readViews();
     },
   };
 
-  readonly #nodes: Nodes;
-  readonly #onViews: (views: ProtocolRun['views']) => unknown;
+  readonly #readViews: () => ProtocolRun['views'];
 
-  /** `onViews` is called with the frozen views whenever a law reads them, and the law gets its result. */
-  constructor(nodes: Nodes, faultless: boolean, onViews: (views: ProtocolRun['views']) => unknown) {
+  constructor(nodes: Nodes, faultless: boolean, readViews: () => ProtocolRun['views']) {
     super(nodes, faultless);
-    this.#nodes = nodes;
-    this.#onViews = onViews;
-    Object.defineProperty(this, 'views', RunWithViews.#VIEWS);
-  }
-
-  #read(): unknown {
-    try {
-      return this.#onViews(Object.fromEntries(this.#nodes.views()));
-    } catch (error) {
-      throw new Unusable((error as Error).message, { cause: (error as Error).cause });
-    }
+    this.#readViews = readViews;
+    Object.defineProperty(this, 'views', LazyRun.#VIEWS);
   }
 }

@@ -72,10 +72,16 @@ export const snapshotOf = (value: unknown): Snapshot =>
   isLeaf(value) ? value : branchOf(value, 0);
 
 const assembled = ({ names, parts }: Branch): object => {
-  const values = parts.map((part) => frozenValueOf(part));
-  if (!names) return values;
-  const fields = names.map((name, at) => [name, values[at]] as const);
-  return Object.fromEntries(fields.filter(([, value]) => value !== undefined));
+  if (!names) return parts.map((part) => frozenValueOf(part));
+  const record: Record<string, unknown> = {};
+  for (const [at, name] of names.entries()) {
+    const value = frozenValueOf(parts[at]);
+    if (value === undefined) continue;
+    // Assignments are faster than `Object.fromEntries`, but with this name one would set the prototype.
+    if (name === '__proto__') Object.defineProperty(record, name, { value, enumerable: true });
+    else record[name] = value;
+  }
+  return record;
 };
 
 /**

@@ -268,7 +268,7 @@ export class World {
       this.inspect();
     }
     advance(untilMs);
-    this.inspect();
+    if (this.judge.seesTime) this.inspect();
   }
 
   private calm(down: readonly string[]): void {

@@ -22,6 +22,12 @@ describe('eight protocols', () => {
     expect(explore(protocol, { replay: failure.replay }).text).toBe(failure.text);
   });
 
+  it('shrink to the same size from every seed, although a run may first move the shard around', () => {
+    const [protocol] = sample('shard').protocols('stray-offer-accepted');
+    const replays = [1, 2, 3, 4, 5].map((seed) => explore(protocol, { seed }).replay);
+    expect(replays.map((replay) => replay.split('; ').length - 1)).toEqual([5, 5, 5, 5, 5]);
+  });
+
   it.each(SAMPLES)('the correct $name raises no alarm', ({ correct, protocols }) => {
     expect(explore(protocols(correct[0])[0], { runs: 300 })?.text).toBeUndefined();
   });

@@ -69,6 +69,13 @@ describe('a view', () => {
     expect(replay).toMatch(/^v1 \d+; wait \d+$/);
   });
 
+  it('is judged again when only a delay has changed the run', () => {
+    const code = (host) => ({ request: () => host.send('b', 1) });
+    const protocol = pair(code, { invariants: { prompt: ({ faultless }) => faultless } });
+    expect(explore(protocol, { replay: 'v1 0; wait 5; ask a 1' })).toBeUndefined();
+    expect(explore(protocol, { replay: 'v1 0; ask a 1; wait 5' }).law).toBe('prompt');
+  });
+
   it('is not read again after the turn of another node', () => {
     const reads = { a: 0, b: 0 };
     const code = (host) => ({ view: () => void reads[host.self]++ });
