@@ -57,7 +57,7 @@ export interface ProtocolHandlers<Types extends ProtocolTypes = ProtocolTypes> {
   elapsed?(timer: string): void;
   /**
    * Returns the state that properties see in `views`, and that the picture of a run shows on the node's card. It must
-   * change nothing.
+   * change nothing, and may read only the node's own state and `host.now()`.
    */
   view?(): Types['view'];
 }

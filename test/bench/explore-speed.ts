@@ -133,8 +133,9 @@ export const measureSpeed = async (): Promise<Figure[]> => {
   const paxosWith = (version: typeof kit): Search =>
     searchWith(version, paxos.protocols('correct')[0]!);
   const speeds = [
-    await runsPerSecond(`shard, beside ${RELEASE}`, shardWith(kit), shardWith(release)),
+    // Paxos has little state. It comes first, because the release slows down once it has copied many shapes of objects.
     await runsPerSecond(`Paxos, beside ${RELEASE}`, paxosWith(kit), paxosWith(release)),
+    await runsPerSecond(`shard, beside ${RELEASE}`, shardWith(kit), shardWith(release)),
     await runsPerSecond(
       'broadcast, beside fast-check',
       searchWith(kit, broadcast(false)),

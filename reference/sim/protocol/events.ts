@@ -2,21 +2,39 @@
  * The types of the messages and events in a run of `explore`, the simulator for any protocol. A _turn_ is one call of a
  * node's code: an event that causes it, then its effects.
  */
+import { frozenValueOf, type Snapshot } from './snapshot.ts';
 
-export interface Message {
+export class Message {
   readonly from: string;
   readonly to: string;
   /** The number of this pair of nodes: the sender's index times the number of nodes, plus the receiver's index. */
   readonly link: number;
   /** The number of the message on its link, counted from 1. */
   readonly serial: number;
-  /** A private copy of the content, which no node can change. */
-  readonly body: unknown;
+  readonly content: Snapshot;
   /** The indices of the events at which the sender's turn began, and at which the message was sent. */
   readonly turnAt: number;
   readonly sentAt: number;
   /** Whether the scheduler holds the message back. */
-  isHeld: boolean;
+  isHeld = false;
+
+  constructor({
+    from,
+    to,
+    link,
+    serial,
+    content,
+    turnAt,
+    sentAt,
+  }: Omit<Message, 'isHeld' | 'body'>) {
+    [this.from, this.to, this.link, this.serial] = [from, to, link, serial];
+    [this.content, this.turnAt, this.sentAt] = [content, turnAt, sentAt];
+  }
+
+  /** The content as a value, which no node can change. */
+  get body(): unknown {
+    return frozenValueOf(this.content);
+  }
 }
 
 /** An event that reaches a node from outside. */
@@ -31,8 +49,8 @@ export type Cause =
   | { readonly on: 'clock'; readonly aheadMs: number; readonly rate: number };
 
 /**
- * What a node does in its turn. A crash can come between any two actions. Only a run that is shown records the value of
- * a `store`.
+ * What a node does in its turn. A crash can come between any two actions. Only a run that is shown records the
+ * `value` of an action.
  */
 export type Action =
   | { readonly on: 'send'; readonly message: Message }

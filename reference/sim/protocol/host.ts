@@ -4,9 +4,8 @@
  */
 import { Misuse } from './broken.ts';
 import type { Chance } from './chance.ts';
-import { copyOf } from './copy.ts';
 import type { Member } from './member.ts';
-import { frozenValueOf, NoJson, snapshotOf, type Snapshot } from './snapshot.ts';
+import { NoJson, restored, snapshotOf, type Snapshot } from './snapshot.ts';
 import type { Protocol, ProtocolHost } from '#contracts/protocol.ts';
 
 /** The longest delay of a timer. As for `setTimeout`, it is almost 25 days. */
@@ -16,9 +15,9 @@ const DELAY_MS_MAX = 2 ** 31 - 1;
 export interface Effects {
   /** Whether the node still runs. Throws if it is not the node's turn. */
   isLive(): boolean;
-  send(to: string, body: unknown): void;
+  send(to: string, content: Snapshot): void;
   store(state: Snapshot): void;
-  emit(value: unknown): void;
+  emit(output: Snapshot): void;
   nowMs(): number;
   /** Wraps a method of the host, so that the node cannot hide its `Misuse` by catching it. */
   readonly watched: <Given extends unknown[], Result>(
@@ -38,12 +37,6 @@ export const checkedSnapshot = (value: unknown, deed: string): Snapshot => {
   }
 };
 
-/** Like `checkedSnapshot`, but returns a copy. */
-export const checkedCopy = (value: unknown, deed: string): unknown => {
-  checkedSnapshot(value, deed);
-  return copyOf(value);
-};
-
 const unknownName = (deed: string, name: unknown, kind: string, known: readonly string[]): Misuse =>
   new Misuse(
     `${deed} ${typeof name === 'string' ? `"${name}"` : String(name)}, which is no ${kind}. The ${kind}s are ${known.join(', ')}`,
@@ -59,7 +52,7 @@ export const createHost = (
   const { watched } = effects;
   return {
     self: member.name,
-    stored: copyOf(frozenValueOf(member.disk)),
+    stored: restored(member.disk),
     nodes: watched((role) => {
       if (role === undefined) return [...names];
       if (Object.hasOwn(roles, role)) return [...roles[role]!.names];
@@ -67,10 +60,10 @@ export const createHost = (
     }),
     send: watched((to, message) => {
       if (!names.includes(to)) throw unknownName('sends to', to, 'node', names);
-      effects.send(to, checkedCopy(message, 'sends a message'));
+      effects.send(to, checkedSnapshot(message, 'sends a message'));
     }),
     store: watched((state) => effects.store(checkedSnapshot(state, 'stores a state'))),
-    emit: watched((output) => effects.emit(checkedCopy(output, 'emits an output'))),
+    emit: watched((output) => effects.emit(checkedSnapshot(output, 'emits an output'))),
     setTimer: watched((name, delayMs) => {
       if (
         typeof name !== 'string' ||

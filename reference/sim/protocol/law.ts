@@ -1,8 +1,8 @@
 /** One property ("law") of a protocol, as the judge of one run of `explore` calls it. */
-import { copyOf } from './copy.ts';
 import { withHistoryCheck, type HistoryCheck } from './history-check.ts';
 import type { Nodes } from './nodes.ts';
 import { LazyRun, Run, Unusable } from './run.ts';
+import { restored, snapshotOf } from './snapshot.ts';
 import { verdictOf, type Verdict } from './verdict.ts';
 import type { Laws, ProtocolRun } from '#contracts/protocol.ts';
 
@@ -61,7 +61,7 @@ export class Law {
     this.hasReadViews = true;
     try {
       const views = Object.fromEntries(this.nodes.views());
-      return (this.needsCopies ? copyOf(views) : views) as ProtocolRun['views'];
+      return (this.needsCopies ? restored(snapshotOf(views)) : views) as ProtocolRun['views'];
     } catch (error) {
       throw new Unusable((error as Error).message, { cause: (error as Error).cause });
     }

@@ -5,11 +5,18 @@
 import { brokenByCode, Misuse, promiseMisuse } from './broken.ts';
 import { mayKnowIn } from './causality.ts';
 import { chanceOf, seedOf } from './chance.ts';
-import { copyOf } from './copy.ts';
-import type { Action, Cause, Crash, Effect, Event, Intent, Message } from './events.ts';
-import { checkedCopy, checkedSnapshot, createHost } from './host.ts';
+import {
+  Message,
+  type Action,
+  type Cause,
+  type Crash,
+  type Effect,
+  type Event,
+  type Intent,
+} from './events.ts';
+import { checkedSnapshot, createHost } from './host.ts';
 import { Member, type Call } from './member.ts';
-import { frozenValueOf } from './snapshot.ts';
+import { frozenValueOf, restored, snapshotOf, type Snapshot } from './snapshot.ts';
 import type { Protocol, ProtocolHandlers } from '#contracts/protocol.ts';
 
 /** More actions than this in one turn count as an endless loop. */
@@ -96,24 +103,24 @@ export class Nodes {
         isLive: () => this.isLive(member, crashes),
         nowMs: () => this.nowMs,
         watched: (method) => this.watched(method),
-        send: (to, value) =>
-          this.act(member, crashes, { on: 'send', to, value }, () => this.send(name, to, value)),
+        send: (to, content) => {
+          const send = { on: 'send', to, value: this.recorded(content) } as const;
+          this.act(member, crashes, send, () => this.send(name, to, content));
+        },
         store: (state) => {
-          const store = {
-            on: 'store',
-            value: this.isShown ? frozenValueOf(state) : undefined,
-          } as const;
+          const store = { on: 'store', value: this.recorded(state) } as const;
           this.act(member, crashes, store, () => {
             member.disk = state;
             this.note(name, store);
           });
         },
-        emit: (value) =>
-          this.act(member, crashes, { on: 'emit', value }, () => {
-            const at = this.note(name, { on: 'emit', value });
-            this.outputs.push({ node: name, value: copyOf(value), at });
+        emit: (output) => {
+          const emit = { on: 'emit', value: this.recorded(output) } as const;
+          this.act(member, crashes, emit, () => {
+            this.outputs.push({ node: name, value: restored(output), at: this.note(name, emit) });
             this.revision++;
-          }),
+          });
+        },
       },
       chanceOf(seedOf(this.seed, name, crashes)),
     );
@@ -135,7 +142,9 @@ export class Nodes {
     const member = this.named(message.to)!;
     const { handlers } = member;
     if (!handlers) return void this.note(member.name, { on: 'lose', message });
-    this.play(member, { on, message }, () => handlers.receive(message.from, copyOf(message.body)));
+    this.play(member, { on, message }, () =>
+      handlers.receive(message.from, restored(message.content)),
+    );
   }
 
   elapse(member: Member, name: string): void {
@@ -150,24 +159,26 @@ export class Nodes {
   request(member: Member, operation: unknown, last: boolean): void {
     const { name: node, crashes } = member;
     const [handlers, invokedAt] = [member.handlers!, this.events.length];
-    const input = copyOf(operation);
+    const asked = snapshotOf(operation);
+    const input = restored(asked);
     const call: Call = { node, input, invokedAt, crashed: false, earlierCrashes: crashes, last };
     this.history.push(call);
     this.revision++;
     member.open = [...member.open, call];
     const answer = (result: unknown): void => {
       if (call.response) throw new Misuse('answers one request twice');
-      const value = result === undefined ? undefined : checkedCopy(result, 'gives an answer');
+      const output = result === undefined ? undefined : checkedSnapshot(result, 'gives an answer');
+      const value = this.recorded(output);
       this.act(member, crashes, { on: 'answer', value }, () => {
         const at = this.note(node, { on: 'answer', value, invokedAt });
-        call.response = { output: copyOf(value), at };
+        call.response = { output: restored(output), at };
         this.revision++;
         member.open = member.open.filter((other) => other !== call);
       });
     };
     this.play(member, { on: 'request', value: operation }, () => {
       if (!handlers.request) throw new Misuse('has no function request(operation, answer)');
-      return handlers.request(copyOf(operation), this.watched(answer));
+      return handlers.request(restored(asked), this.watched(answer));
     });
   }
 
@@ -207,6 +218,11 @@ export class Nodes {
       const deed = error instanceof Misuse ? error.message : `throws ${String(error)}`;
       throw new TypeError(`The function view() of ${member.name} ${deed}.`, { cause: error });
     }
+  }
+
+  /** The value that an event gets. A search does not spend time on it. */
+  private recorded(snapshot: Snapshot | undefined): unknown {
+    return this.isShown ? frozenValueOf(snapshot) : undefined;
   }
 
   private play(member: Member, cause: Cause, code: () => unknown): void {
@@ -266,11 +282,11 @@ export class Nodes {
     this.note(member.name, what);
   }
 
-  private send(from: string, to: string, body: unknown): void {
+  private send(from: string, to: string, content: Snapshot): void {
     const link = this.names.indexOf(from) * this.names.length + this.names.indexOf(to);
     const serial = (this.serials[link] = (this.serials[link] ?? 0) + 1);
     const sentAt = this.events.length;
-    const message = { from, to, link, serial, body, turnAt: this.turn!.at, sentAt, isHeld: false };
+    const message = new Message({ from, to, link, serial, content, turnAt: this.turn!.at, sentAt });
     this.note(from, { on: 'send', message });
     this.waiting.push(message);
   }

@@ -1,11 +1,12 @@
 /**
  * Takes snapshots of a node's data for `explore`, the simulator for any protocol, and checks that the data is JSON.
  *
- * A node stores its whole state in most turns, and reads it back only after a crash. A snapshot keeps names and values
- * in lists, which is about twice as fast as a check with `JSON.stringify`, and faster still than a deep copy.
+ * A snapshot keeps names and values in lists, which is about twice as fast as a check and `JSON.stringify`, or a deep
+ * copy. Objects are built again only where they are needed: a disk, for example, is read only after a crash.
  */
 
 const DEPTH_MAX = 100;
+const OWN_FIELD = { enumerable: true, writable: true, configurable: true };
 
 /** A value that JSON would not bring back as it is. `JSON.stringify` would silently write `{}` for a `Set`. */
 export class NoJson extends Error {
@@ -71,25 +72,35 @@ const branchOf = (value: unknown, depth: number): Branch => {
 export const snapshotOf = (value: unknown): Snapshot =>
   isLeaf(value) ? value : branchOf(value, 0);
 
-const assembled = ({ names, parts }: Branch): object => {
-  if (!names) return parts.map((part) => frozenValueOf(part));
+/** Builds the list or the object of a branch. As in JSON, it has no undefined field. */
+const assembled = (
+  { names, parts }: Branch,
+  valueOfPart: (part: Snapshot | undefined) => unknown,
+): object => {
+  if (!names) return parts.map((part) => valueOfPart(part));
   const record: Record<string, unknown> = {};
-  for (const [at, name] of names.entries()) {
-    const value = frozenValueOf(parts[at]);
+  for (let at = 0; at < names.length; at++) {
+    const [name, value] = [names[at]!, valueOfPart(parts[at])];
     if (value === undefined) continue;
     // Assignments are faster than `Object.fromEntries`, but with this name one would set the prototype.
-    if (name === '__proto__') Object.defineProperty(record, name, { value, enumerable: true });
+    if (name === '__proto__') Object.defineProperty(record, name, { ...OWN_FIELD, value });
     else record[name] = value;
   }
   return record;
 };
 
+/** A new copy of the value of a snapshot. As in JSON, it has no negative zero. */
+export const restored = (snapshot: Snapshot | undefined): unknown => {
+  if (isBranch(snapshot)) return assembled(snapshot, restored);
+  return snapshot === 0 ? 0 : snapshot;
+};
+
 /**
- * The value of a snapshot, deeply frozen. As in JSON, it has no undefined field and no negative zero. It reuses the
- * equal parts of the value of an `earlier` snapshot (_structural sharing_), because a turn changes little.
+ * Like `restored`, but deeply frozen, and made only once. It reuses the equal parts of the value of an `earlier`
+ * snapshot (_structural sharing_), because a turn changes little.
  */
 export const frozenValueOf = (snapshot: Snapshot | undefined, earlier?: Snapshot): unknown => {
-  if (!isBranch(snapshot)) return snapshot === 0 ? 0 : snapshot;
+  if (!isBranch(snapshot)) return restored(snapshot);
   if (!snapshot.frozen && isBranch(earlier)) {
     const { names, parts } = snapshot;
     let isEqual = parts.length === earlier.parts.length && !names === !earlier.names;
@@ -99,5 +110,5 @@ export const frozenValueOf = (snapshot: Snapshot | undefined, earlier?: Snapshot
     }
     if (isEqual) snapshot.frozen = earlier.frozen;
   }
-  return (snapshot.frozen ??= Object.freeze(assembled(snapshot)));
+  return (snapshot.frozen ??= Object.freeze(assembled(snapshot, frozenValueOf)));
 };

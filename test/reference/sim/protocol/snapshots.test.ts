@@ -2,8 +2,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { explore } from '#reference/library/sim.ts';
-import { copyOf } from '#reference/sim/protocol/copy.ts';
-import { frozenValueOf, snapshotOf } from '#reference/sim/protocol/snapshot.ts';
+import { frozenValueOf, restored, snapshotOf } from '#reference/sim/protocol/snapshot.ts';
 import { pair } from './election.ts';
 
 describe('a snapshot', () => {
@@ -20,13 +19,13 @@ describe('a snapshot', () => {
     ),
   }));
 
-  it('and a copy equal the result of JSON, whatever the earlier snapshots were', () => {
+  it('gives the result of JSON, whatever the earlier snapshots were', () => {
     const property = fc.property(fc.array(value), (values) => {
       let earlier;
       for (const each of values) {
         const text = JSON.stringify(each);
         const snapshot = snapshotOf(each);
-        for (const copy of [frozenValueOf(snapshot, earlier), copyOf(each)]) {
+        for (const copy of [frozenValueOf(snapshot, earlier), restored(snapshot)]) {
           expect(copy).toStrictEqual(JSON.parse(text));
           expect(JSON.stringify(copy)).toBe(text);
         }
