@@ -11,8 +11,9 @@ type Predicate = Laws<ProtocolRun>[string];
 /** The laws that change their views, as `views.ann.members.sort()` does. */
 const NEED_COPIES = new WeakSet<Predicate>();
 
-const isAccident = (verdict: Verdict): boolean =>
-  typeof verdict === 'object' && verdict.isAccident === true;
+/** An attempt to change a frozen value throws a `TypeError`. Its class differs in a sandbox, but its name does not. */
+const hasTypeError = (verdict: Verdict): boolean =>
+  typeof verdict === 'object' && (verdict.thrown as Error | undefined)?.name === 'TypeError';
 
 export class Law {
   readonly name: string;
@@ -30,15 +31,15 @@ export class Law {
   }
 
   /**
-   * Judges the run so far. Views are frozen, so that all laws can share them from turn to turn. A law that throws is
-   * called again with copies, because it may only have tried to change them.
+   * Judges the run so far. Views are frozen, so that all laws can share them from turn to turn. A law that may have
+   * tried to change them is called again with copies.
    */
   verdict(isFaultless: boolean, check: HistoryCheck): Verdict {
     const first = this.call(isFaultless, check);
-    if (!isAccident(first) || !this.hasReadViews || this.needsCopies) return first;
+    if (!hasTypeError(first) || !this.hasReadViews || this.needsCopies) return first;
     this.needsCopies = true;
     const second = this.call(isFaultless, check);
-    if (isAccident(second)) this.needsCopies = false;
+    if (hasTypeError(second)) this.needsCopies = false;
     else NEED_COPIES.add(this.predicate);
     return second;
   }

@@ -4,6 +4,7 @@
  * must survive. `contracts/protocol.ts` has the types that the user writes against.
  *
  *   nodes.ts, host.ts          run the code of the nodes
+ *   snapshot.ts                checks and copies their data
  *   steps.ts                   the steps, and the text that replays them
  *   judge.ts, laws.ts          the properties ("laws")
  *   tally.ts                   the evidence of a pass

@@ -19,7 +19,7 @@ describe('a snapshot', () => {
     ),
   }));
 
-  it('gives the result of JSON, whatever the earlier snapshots were', () => {
+  it('gives the result of JSON, whatever the earlier snapshots were', async () => {
     const property = fc.property(fc.array(value), (values) => {
       let earlier;
       for (const each of values) {
@@ -32,7 +32,7 @@ describe('a snapshot', () => {
         earlier = snapshot;
       }
     });
-    fc.assert(property, { numRuns: 300 });
+    await fc.assert(property, { numRuns: 300 });
   });
 
   it('keeps on the disk what was stored, and not what the node did with it afterwards', () => {
@@ -93,6 +93,17 @@ describe('a view', () => {
     const short = ({ views }) => views.a.list.sort().length < 3;
     const { law, text } = explore(pair(listing, { invariants: { ...invariants, short } }));
     expect([law, text.includes('TypeError')]).toEqual(['short', false]);
+  });
+
+  it('is judged only once by a law that remembers the last one and throws', () => {
+    let lastLength = 0;
+    const constant = ({ views }) => {
+      const hasGrown = views.a.list.length > lastLength;
+      lastLength = views.a.list.length;
+      if (hasGrown) throw new RangeError('it has grown');
+    };
+    const protocol = pair(listing, { invariants: { constant } });
+    expect(explore(protocol, { replay: 'v1 0; ask a 1' }).law).toBe('constant');
   });
 
   it('stays as it was for a law that keeps it, also in a copy of the run', () => {
