@@ -32,7 +32,8 @@ describe('a snapshot', () => {
         earlier = snapshot;
       }
     });
-    await fc.assert(property, { numRuns: 300 });
+    const sameParts = [[], {}, [1], { 0: 1 }, { a: 1 }, { a: 1, b: 1 }, { b: 1, a: 1 }];
+    await fc.assert(property, { numRuns: 300, examples: [[sameParts]] });
   });
 
   it('keeps on the disk what was stored, and not what the node did with it afterwards', () => {
