@@ -20,6 +20,7 @@ const playExactly = (subject: Subject, { seed, steps }: Replay): World =>
 /** Plays a run for showing, up to the moment at which it fails. Throws a `RangeError` if a step cannot be taken. */
 export const replay = (subject: Subject, given: Replay): World => {
   const whole = playExactly(subject, given);
+  whole.nodes.verifyViews();
   const { always = {}, invariants } = subject.protocol;
   const law = whole.broken?.law;
   if (law === undefined || !Object.hasOwn(always, law)) return whole;

@@ -82,7 +82,8 @@ describe('a view', () => {
     explore(pair(code, { invariants: { look: ({ views }) => void views } }), {
       replay: 'v1 0; ask a 1; ask a 2',
     });
-    expect(reads).toEqual({ a: 3, b: 1 });
+    // Each view is also read at the start, and verified at the end.
+    expect(reads).toEqual({ a: 4, b: 2 });
   });
 
   it('may be changed by a law, which no other law and no later turn sees', () => {
@@ -114,12 +115,15 @@ describe('a view', () => {
     expect(kept).toEqual([[], [1], [2, 1]]);
   });
 
-  it('that reads the state of another node is refused', () => {
-    let requests = 0;
-    const code = () => ({ view: () => requests, request: () => void requests++ });
-    const invariants = { look: ({ views }) => void views };
-    expect(() => explore(pair(code, { invariants }))).toThrow(
-      /^The view of b changes outside of its handlers/,
-    );
-  });
+  it.each([{}, { replay: 'v1 0; ask a 1' }])(
+    "that reads another's state is refused: %j",
+    (options) => {
+      let requests = 0;
+      const code = () => ({ view: () => requests, request: () => void requests++ });
+      const invariants = { look: ({ views }) => void views };
+      expect(() => explore(pair(code, { invariants }), options)).toThrow(
+        /^The view of b changes outside of its handlers/,
+      );
+    },
+  );
 });
