@@ -35,6 +35,8 @@ export interface Cluster {
    * Whether the nodes send their state again and again. A verdict then shows only the messages that change something.
    */
   readonly gossips?: boolean;
+  /** Whether a `calm` that does not come to rest lets time pass until the next timer, which can end the retries. */
+  readonly allowsImmediateRetries?: boolean;
   /** The nodes that get their `lastRequests`, in this order. By default, each node has one turn. */
   readonly lastTurns?: readonly string[];
   /** Returns why the laws cannot judge a schedule, if they assume something of the users. */

@@ -71,11 +71,12 @@ export const subjectOf = (
     ...(cluster.invariants && { invariants: lawsOf('invariant', cluster.invariants) }),
     eventually: lawsOf('eventually', cluster.eventually),
   };
-  const { lastTurns } = cluster;
+  const { lastTurns, allowsImmediateRetries } = cluster;
   return {
     protocol,
     call: (code) => code(),
     lastTurns,
+    allowsImmediateRetries,
     judgesAlwaysOnce: true,
     stepsMax: STEPS_MAX,
   };

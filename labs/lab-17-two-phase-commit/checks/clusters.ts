@@ -52,6 +52,7 @@ export const CLUSTERS: readonly Cluster[] = [
     faults: ['lose', 'duplicate', 'crash'],
     always: [hasForm, isOneBank, commitsIfUndisturbed],
     eventually: [answered],
+    allowsImmediateRetries: true,
     // The valley is read again at the end. If only the hill has applied an unanswered payment, that payment might have
     // taken effect after the valley's first reads.
     lastTurns: ['valley', 'hill', 'valley'],

@@ -22,12 +22,21 @@ import type { Move, Replay, Step } from './steps.ts';
 import type { ProtocolFault } from '#contracts/protocol.ts';
 
 const SETTLE_MS = 10_000;
+/** Once the nodes have failed to come to rest, time passes again after this many events for each waiting message. */
+const RETRY_EVENTS = 40;
+/** If more messages than this wait when time has to pass, they multiply, and are no retries. */
+const RETRIES_MAX = 1_000;
 
 /** A protocol, and how its code is called. */
 export interface Subject extends Judging {
   readonly call: Caller;
   /** The nodes that get their last requests, in this order. A name may come twice. By default, each node has one turn. */
   readonly lastTurns?: readonly string[] | undefined;
+  /**
+   * Whether a `calm` that does not come to rest lets time pass until the next timer. A node may then answer a refusal
+   * with an immediate retry, provided that a timer ends the retries.
+   */
+  readonly allowsImmediateRetries?: boolean | undefined;
 }
 
 /** An operation as the step `ask` has it. */
@@ -40,6 +49,11 @@ export const operationJson = (operation: unknown, node: string): string => {
     throw new TypeError(`A request to ${node} is no JSON: ${error.reason}.`, { cause: error });
   }
 };
+
+const endlessEcho = (): Broken =>
+  endless(
+    'each message causes another, while no time passes. Pass on only news, or send from a timer',
+  );
 
 /** Whether all nodes run in a network without faults after this step. That also holds before the first step. */
 const isSound = (step: Step | undefined): boolean =>
@@ -58,6 +72,8 @@ export class World {
   broken: Broken | undefined;
   /** Whether the run fails in its last turn. False if it passes, or fails because something has never happened. */
   endsInTurn = true;
+  /** How long a `calm` lets the nodes work. */
+  settleMs: number;
 
   /** The latest view of each node as JSON, in a world that is shown. */
   private readonly views: Map<string, string | undefined> | undefined;
@@ -69,6 +85,7 @@ export class World {
     [this.subject, this.seed] = [subject, seed];
     this.nodes = new Nodes(subject.protocol, seed, subject.call, isShown);
     this.judge = new Judge(subject, this.nodes);
+    this.settleMs = subject.protocol.settleMs ?? SETTLE_MS;
     this.views = isShown ? new Map() : undefined;
   }
 
@@ -97,10 +114,6 @@ export class World {
   /** Whether the run neither fails nor passes, because the checker could not decide its history. */
   get isUndecided(): boolean {
     return !this.broken && this.judge.undecidedLaw !== undefined;
-  }
-
-  get settleMs(): number {
-    return this.subject.protocol.settleMs ?? SETTLE_MS;
   }
 
   allows(fault: ProtocolFault): boolean {
@@ -302,20 +315,30 @@ export class World {
     const { nodes } = this;
     const untilMs = nodes.nowMs + this.settleMs;
     let eventsMax = this.eventsMax();
+    let isRetrying = false;
     for (;;) {
-      while (nodes.waiting.length > 0)
-        for (const message of nodes.waiting.splice(0)) {
-          if (nodes.events.length > eventsMax)
-            throw endless(
-              'each message causes another, while no time passes. Pass on only news, or send from a timer',
-            );
-          this.carry('pass', message);
-        }
-      if (isDone() || nodes.nowMs === untilMs) return;
+      this.deliverAll(eventsMax);
+      const retries = nodes.waiting.length;
+      if (retries === 0 && (isDone() || nodes.nowMs === untilMs)) return;
+      if (retries > RETRIES_MAX || nodes.nowMs === untilMs) throw endlessEcho();
+      isRetrying ||= retries > 0;
       const ms = Math.min(nodes.nextTimer()?.dueMs ?? Infinity, untilMs) - nodes.nowMs;
       this.perform({ verb: 'wait', ms });
-      if (ms > 0) eventsMax = this.eventsMax();
+      if (isRetrying && nodes.nowMs < untilMs)
+        eventsMax = nodes.events.length + RETRY_EVENTS * nodes.waiting.length;
+      else if (ms > 0) eventsMax = this.eventsMax();
     }
+  }
+
+  /** Delivers messages until none waits. At `eventsMax` the run fails, unless immediate retries are allowed. */
+  private deliverAll(eventsMax: number): void {
+    const { events, waiting } = this.nodes;
+    const { allowsImmediateRetries } = this.subject;
+    while (waiting.length > 0 && !(allowsImmediateRetries && events.length > eventsMax))
+      for (const message of waiting.splice(0)) {
+        if (!allowsImmediateRetries && events.length > eventsMax) throw endlessEcho();
+        this.carry('pass', message);
+      }
   }
 
   private noteViews(): void {
