@@ -12,6 +12,7 @@ import { HOLD } from '../protocol-world/run.ts';
 import {
   isStep,
   lineOf,
+  unrolled,
   VERBS,
   whyTooLongToPlay,
   type Schedule,
@@ -66,7 +67,7 @@ export const protocolRules = (
     emptyRun: { recording: { format: 'run/1', names, cards, written: {}, events: [], endMs: 0 } },
     isStep: (text) => text === HOLD || isStep(cluster, text),
     whyTooLong: whyTooLongToPlay,
-    refusalOf: cluster.refusalOf,
+    refusalOf: (steps) => cluster.refusalOf?.(unrolled(steps)),
     inputOf,
     recordingOf: ({ recording }) => recording!,
     trialsOf: (steps) =>

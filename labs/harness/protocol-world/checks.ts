@@ -5,6 +5,7 @@
  *   cluster.ts, laws.ts        what a lab declares
  *   schedule.ts, perform.ts    the steps of a scene, with operations.ts
  *   inputs.ts, search.ts       scenes and random runs as the inputs of a check
+ *   stretch.ts, long-run.ts    long waits, long histories and restarts, and how they are played
  *   smaller.ts                 shrinking
  *   run.ts, subject.ts         one run of the learner's code
  *   finding.ts                 the report of a failure, with lines.ts, trace.ts, gossip-trace.ts and stores.ts
@@ -28,17 +29,19 @@ import type { World } from '#reference/sim/protocol/world.ts';
 import { counted } from '#reference/terminal/printable.ts';
 import { quietly } from '../world/hearing.ts';
 import type { Cluster, Law } from './cluster.ts';
-import { LawDefect } from './finding.ts';
+import { findingOf, LawDefect } from './finding.ts';
 import {
   sceneInputs,
   scheduleIn,
   smallerInputs,
+  stretchedInputs,
   writtenInputs,
   type Input,
   type Scene,
   type Scripted,
   type Searched,
 } from './inputs.ts';
+import { playLongRun } from './long-run.ts';
 import { costsOf, play, playQuietly, type Costs, type Run } from './run.ts';
 import { lineOf, whyTooLongToPlay, type Schedule } from './schedule.ts';
 import { findingIn, scheduleOf } from './search.ts';
@@ -61,6 +64,11 @@ export interface Task extends Pick<
    * (see `Scene`).
    */
   readonly scenes: readonly Scene[];
+  /**
+   * Further scenes, most of them made with `stretch.ts`. They count as random runs do: only if all earlier checks pass.
+   * Add new ones at the end, so that old tokens name the same runs.
+   */
+  readonly stretched?: readonly Scene[];
   /** Random runs with these faults follow the scenes. Half are in the task's first cluster, the others in each in turn. */
   readonly search?: { readonly faults: readonly ProtocolFault[]; readonly runs: number };
   /** Replaces the liveness laws of the clusters, if a later task asks for them. */
@@ -86,6 +94,8 @@ export interface Observed extends Partial<Run> {
   /** The steps of a random run that is shown. */
   readonly schedule?: Schedule;
   readonly failsControl?: boolean;
+  /** Whether a stretched scene was too much work, so that only its beginning was judged. */
+  readonly isCutShort?: boolean;
   /** What a law has thrown. */
   readonly defect?: string;
 }
@@ -93,7 +103,12 @@ export interface Observed extends Partial<Run> {
 const observeScripted = (cluster: Cluster, codeOf: CodeOf, input: Scripted): Observed => {
   const quiet = (schedule: Schedule): World =>
     playQuietly(cluster, subjectOf(cluster, codeOf), schedule);
-  if (input.isQuiet || input.isMeasured) {
+  if (input.isStretched && input.isQuiet) {
+    const { world, isCutShort } = playLongRun(cluster, codeOf, input);
+    const finding = findingOf(world, cluster);
+    if (!finding) return isCutShort ? { isCutShort } : {};
+    if (input.isUntraced) return { finding };
+  } else if (input.isQuiet || input.isMeasured) {
     const world = quiet(input);
     if (!world.broken && !world.isUndecided) return input.isQuiet ? {} : { costs: costsOf(world) };
   }
@@ -135,16 +150,16 @@ const clustersOf = (clusters: readonly Cluster[], scenes: readonly Scene[]): rea
 
 /**
  * Makes the check of one task. A small mistake should cost points only once. So if an `earlier` check of the same file
- * fails, a random run is left out, and so is a scene whose control fails too.
+ * fails, random runs and stretched scenes are left out, and so is a scene whose control fails too.
  */
 export const checkOf = (
   declared: readonly Cluster[],
-  { scenes, search, eventually, about, goal, figure, ...stated }: Task,
+  { scenes, stretched = [], search, eventually, about, goal, figure, ...stated }: Task,
   earlier: readonly Task[] = [],
 ): Check => {
   const clusters = declared.map((cluster) => ({ ...cluster, ...(eventually && { eventually }) }));
   const { faults = [], runs = 0 } = search ?? {};
-  const written = writtenInputs(clusters, scenes, faults);
+  const written = writtenInputs(clusters, scenes, faults, stretched);
   const inputText = (input: Input): string =>
     'run' in input ? `${input.cluster}: random run ${input.run}` : lineOf(clusters, input);
   const played = clustersOf(clusters, scenes);
@@ -157,6 +172,7 @@ export const checkOf = (
       const seed = random.integer(1_000_000);
       return [
         ...sceneInputs(clusters, scenes),
+        ...stretchedInputs(clusters, scenes, stretched),
         ...Array.from({ length: runs }, (_, place) => {
           const cluster = played[place % 2 === 0 ? 0 : (place >> 1) % played.length]!.name;
           return { cluster, faults, seed, run: FIRST_RUN + place };
@@ -170,7 +186,7 @@ export const checkOf = (
     },
     causes({ input, observation: { failsControl, finding } = {} }) {
       const isOther = failsControl !== undefined && about && finding?.diagnosis !== about;
-      if (!('run' in input || failsControl || isOther)) return [];
+      if (!('run' in input || input.isStretched || failsControl || isOther)) return [];
       return earlier
         .filter((task) =>
           clustersOf(clusters, task.scenes).some(({ name }) => name === input.cluster),
@@ -178,7 +194,8 @@ export const checkOf = (
         .map(({ id }) => ({ check: id }));
     },
     smaller(input, { schedule } = {}) {
-      if (!('run' in input)) return smallerInputs(input);
+      if (!('run' in input))
+        return input.isUntraced ? [{ ...input, isUntraced: false }] : smallerInputs(input);
       if (!schedule) return [{ ...input, isShown: true }];
       const letters = written.write(schedule)!.reduce((sum, each) => sum + (each < 16 ? 1 : 2), 0);
       return letters <= SPELLED_LETTERS_MAX && !whyTooLongToPlay(schedule.steps) ? [schedule] : [];
@@ -187,8 +204,16 @@ export const checkOf = (
     inputText,
     describe: (_, { lines = [] }) => lines,
     recording: (_, { recording }) => recording!,
-    proves: (count) =>
-      `${counted(count - runs, 'scene')}${runs > 0 ? ` and ${counted(runs, 'random run')}` : ''}`,
+    proves(count, observations) {
+      const cut = observations.filter(({ isCutShort }) => isCutShort).length;
+      return [
+        counted(count - runs, 'scene'),
+        runs > 0 ? ` and ${counted(runs, 'random run')}` : '',
+        cut > 0
+          ? `; ${counted(cut, 'long scene')} ended early, after too many messages and timers`
+          : '',
+      ].join('');
+    },
     ...(goal && { goal: ([first]) => goal(first!.costs!) }),
     ...(figure && {
       figureInputs: () =>

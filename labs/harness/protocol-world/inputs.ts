@@ -6,9 +6,9 @@ import type { Kept } from '#checkpoint';
 import { Fault } from '#contracts/faults.ts';
 import { inPieces } from '../world/schedules-file.ts';
 import { namesIn, operationsOf, type Cluster } from './cluster.ts';
-import { lineOf, readLine, VERBS, type Schedule } from './schedule.ts';
+import { lineOf, parseRepeat, readLine, VERBS, type Schedule } from './schedule.ts';
 import type { RandomRun } from './search.ts';
-import { smallerSchedules } from './smaller.ts';
+import { smallerSchedules, smallerStretchedSchedules } from './smaller.ts';
 
 /**
  * A schedule as a line. The fault that the check is about is in brackets: `[stop s1]`, or `[stop s1|wait 1]` if other
@@ -19,6 +19,9 @@ export type Scene = string;
 
 const FAULT = /\[([^|\]]*)\|?([^\]]*)\]/g;
 
+/** The steps that a scene plays, without brackets. */
+export const withoutControl = (scene: Scene): string => scene.replaceAll(FAULT, '$1');
+
 export interface Scripted extends Schedule {
   readonly control?: Schedule;
   /** The index of the scene that this input comes from, and the choice at each step of shrinking. */
@@ -28,6 +31,10 @@ export interface Scripted extends Schedule {
   readonly isByHand?: boolean;
   /** Whether only the costs of the run are wanted. The trace of a long workload would be too large to send. */
   readonly isMeasured?: boolean;
+  /** Whether the input comes from a stretched scene (see `stretch.ts`). */
+  readonly isStretched?: boolean;
+  /** Whether even a failure gets no trace. Only one failure is shown, and the trace of a long run is expensive. */
+  readonly isUntraced?: boolean;
 }
 
 export interface Searched extends RandomRun {
@@ -46,17 +53,37 @@ export const scheduleIn = (clusters: readonly Cluster[], line: string): Schedule
 
 export const sceneInputs = (clusters: readonly Cluster[], scenes: readonly Scene[]): Scripted[] =>
   scenes.map((scene, place) => ({
-    ...scheduleIn(clusters, scene.replaceAll(FAULT, '$1')),
+    ...scheduleIn(clusters, withoutControl(scene)),
     ...(scene.includes('[') && { control: scheduleIn(clusters, scene.replaceAll(FAULT, '$2')) }),
     path: [place],
     // A check that passes is drawn with its first scene.
     isQuiet: place > 0,
   }));
 
-export const smallerInputs = ({ path, ...schedule }: Scripted): Scripted[] =>
-  smallerSchedules(schedule).map((smaller, choice) => ({
+/** In a token, the index after the last scene means a random run, and the next one a line. Stretched scenes follow. */
+const STRETCHED_OFFSET = 2;
+
+export const stretchedInputs = (
+  clusters: readonly Cluster[],
+  scenes: readonly Scene[],
+  stretched: readonly Scene[],
+): Scripted[] =>
+  stretched.map((scene, place) => ({
+    ...scheduleIn(clusters, withoutControl(scene)),
+    path: [scenes.length + STRETCHED_OFFSET + place],
+    isQuiet: true,
+    isStretched: true,
+    isUntraced: true,
+  }));
+
+export const smallerInputs = ({ path, isStretched, ...schedule }: Scripted): Scripted[] =>
+  (isStretched || schedule.steps.some(parseRepeat)
+    ? smallerStretchedSchedules(schedule)
+    : smallerSchedules(schedule)
+  ).map((smaller, choice) => ({
     ...smaller,
     isQuiet: true,
+    ...(isStretched && { isStretched }),
     ...(path && { path: [...path, choice] }),
   }));
 
@@ -84,8 +111,8 @@ export const writtenInputs = (
   clusters: readonly Cluster[],
   scenes: readonly Scene[],
   faults: RandomRun['faults'],
+  stretched: readonly Scene[] = [],
 ): Kept<Input> => {
-  // The first number is the index of a scene, or one of these two.
   const [randomRun, line] = [scenes.length, scenes.length + 1];
   const pieces = inPieces(piecesOf(clusters));
   return {
@@ -103,15 +130,17 @@ export const writtenInputs = (
         if (cluster === undefined) throw noInput();
         return { cluster, faults, seed, run, isShown: true };
       }
+      const scene = [
+        ...sceneInputs(clusters, scenes),
+        ...stretchedInputs(clusters, scenes, stretched),
+      ].find(({ path }) => path![0] === first);
       const input =
         first === line
           ? readLine(clusters, pieces.read(numbers))
-          : numbers.reduce(
-              (larger, choice) => larger && smallerInputs(larger)[choice],
-              sceneInputs(clusters, scenes)[first],
-            );
+          : numbers.reduce((larger, choice) => larger && smallerInputs(larger)[choice], scene);
       if (typeof input !== 'object') throw noInput();
-      return { ...input, isQuiet: false };
+      const { isUntraced: _, ...traced }: Scripted = input;
+      return { ...traced, isQuiet: false };
     },
   };
 };

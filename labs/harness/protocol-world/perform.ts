@@ -6,6 +6,7 @@ import type { Message } from '#reference/sim/protocol/events.ts';
 import type { World } from '#reference/sim/protocol/world.ts';
 import { operationsOf, type Cluster } from './cluster.ts';
 import { readOperation } from './operations.ts';
+import { longWaitSecondsOf, parseRepeat, unrolled } from './schedule.ts';
 
 /** The time that a message takes during `release`. */
 const HOP_MS = 10;
@@ -17,6 +18,8 @@ const LAST_HOPS = 10;
 /** How long a round waits for a node that asks some of its peers only after a timeout. */
 const TIMEOUT_MS_MAX = 4_000;
 const ROUNDS_MAX = 4;
+/** How often a timer can run out during a long wait. That is as often as the shortest timer does in 50 s. */
+const LONG_WAIT_TICKS = 1_000;
 
 export const between = (messages: readonly Message[], from: string, to: string): Message[] =>
   messages.filter((message) => message.from === from && message.to === to);
@@ -27,19 +30,23 @@ const isBusy = (world: World, node: string): boolean => world.nodes.named(node)!
  * Returns the nodes that this node has sent to, since a request or a message last made it send. Messages sent on a
  * timer count as part of that same round.
  */
-const askedBy = ({ nodes: { events } }: World, node: string): readonly string[] => {
-  const sent = events.flatMap(({ what }) =>
-    what.on === 'send' && what.message.from === node ? [what.message] : [],
-  );
-  const since = sent.findLast(({ turnAt }) => events[turnAt]!.what.on !== 'timer')?.turnAt ?? 0;
-  return sent.filter(({ sentAt }) => sentAt > since).map(({ to }) => to);
+const askedBy = ({ nodes: { events } }: World, node: string): ReadonlySet<string> => {
+  const asked = new Set<string>();
+  let since = 0;
+  for (let at = events.length - 1; at > since; at--) {
+    const { what } = events[at]!;
+    if (what.on !== 'send' || what.message.from !== node) continue;
+    asked.add(what.message.to);
+    if (events[what.message.turnAt]!.what.on !== 'timer') since = what.message.turnAt;
+  }
+  return asked;
 };
 
 /** One round trip between a node and these peers. */
 const round = (world: World, node: string, peers: readonly string[]): void => {
   const { nodes } = world;
   const untilMs = nodes.nowMs + TIMEOUT_MS_MAX;
-  while (isBusy(world, node) && peers.some((peer) => !askedBy(world, node).includes(peer))) {
+  while (isBusy(world, node) && !askedBy(world, node).isSupersetOf(new Set(peers))) {
     const dueMs = Math.min(...nodes.named(node)!.timers.values());
     if (dueMs > untilMs) break;
     world.perform({ verb: 'wait', ms: dueMs - nodes.nowMs });
@@ -75,11 +82,46 @@ const release = (world: World): void => {
 };
 
 /**
+ * Lets a long time pass in `LONG_WAIT_TICKS` equal parts. A timer may be late, so it runs out only at the end of a
+ * part, and an hour costs no more than a minute.
+ */
+const waitLong = (world: World, seconds: number): void => {
+  const { nodes } = world;
+  const startMs = nodes.nowMs;
+  for (let tick = 1; tick <= LONG_WAIT_TICKS; tick++) {
+    const endMs = startMs + Math.round((seconds * 1_000 * tick) / LONG_WAIT_TICKS);
+    for (const { timers } of nodes.members)
+      for (const [name, dueMs] of timers) if (dueMs < endMs) timers.set(name, endMs);
+    world.perform({ verb: 'wait', ms: endMs - nodes.nowMs });
+  }
+};
+
+/** A `calm` names the nodes that stay down, or else its seconds. */
+const calm = (world: World, words: readonly string[]): string | undefined => {
+  if (!/^\d+$/.test(words[0] ?? '') || world.nodes.named(words[0]!))
+    return world.perform({ verb: 'calm', down: words });
+  const { settleMs } = world;
+  world.settleMs = Number(words[0]) * 1_000;
+  const refusal = world.perform({ verb: 'calm', down: [] });
+  world.settleMs = settleMs;
+  return refusal;
+};
+
+/** Every message that has arrived on this link arrives again, the oldest first. */
+const copyAll = (world: World, from: string, to: string): string | undefined => {
+  if (!world.allows('duplicate')) return '"duplicate" is not among the faults';
+  for (const message of between(world.nodes.named(to)!.delivered, from, to))
+    world.move('copy', message);
+  return undefined;
+};
+
+/**
  * Applies a step to one message. The step's number counts waiting messages from the oldest, and delivered ones (for
  * `copy`) from the latest.
  */
 const moveOne = (world: World, verb: string, words: readonly string[]): string | undefined => {
   const [from = '', to = '', count = '1'] = words;
+  if (count === 'all') return copyAll(world, from, to);
   const { nodes } = world;
   const pool = verb === 'copy' ? nodes.named(to)!.delivered.toReversed() : nodes.waiting;
   const message = between(pool, from, to)[Number(count) - 1];
@@ -90,8 +132,15 @@ const moveOne = (world: World, verb: string, words: readonly string[]): string |
   return verb === 'twice' ? world.perform({ verb: 'copy', from, to, serial }) : undefined;
 };
 
-/** Takes a step that `isStep` accepts, or returns why it has no effect. */
+/** Takes a step that `isStep` accepts, or returns why it has no effect. A `repeat` ends at the first such step. */
 export const perform = (world: World, cluster: Cluster, step: string): string | undefined => {
+  if (parseRepeat(step)) {
+    for (const each of unrolled([step])) {
+      const reason = perform(world, cluster, each);
+      if (reason !== undefined) return `at "${each}", ${reason}`;
+    }
+    return undefined;
+  }
   const [verb = '', ...words] = step.split(' ');
   const [node = '', ...rest] = words;
   const count = Number(rest[0]);
@@ -108,12 +157,13 @@ export const perform = (world: World, cluster: Cluster, step: string): string | 
       return world.perform({ verb, node, json });
     }
     case 'wait':
+      if (longWaitSecondsOf(step)) return void waitLong(world, Number(node));
       return world.perform({ verb, ms: Math.round(Number(node) * 1_000) });
     case 'stop':
     case 'restart':
       return world.perform({ verb, node });
     case 'calm':
-      return world.perform({ verb, down: words });
+      return calm(world, words);
     case 'round':
     case 'exchange':
       for (let left = verb === 'round' ? 1 : ROUNDS_MAX; left > 0; left--)

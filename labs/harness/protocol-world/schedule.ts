@@ -3,7 +3,7 @@
  * `schedules.txt` all use this format of one line:
  *
  *   ask ann write 5, round ann s1 s2, stop s1, calm
- *   5 replicas (seed 7): ask ben read, release
+ *   5 replicas (seed 7): repeat 100 (ask ben read; release), copy s1 ben all
  *
  * Steps name nodes and never a type of message, so one schedule fits every design. `perform.ts` has their effects.
  */
@@ -20,10 +20,43 @@ export interface Schedule {
 }
 
 /** Within these limits, a run fits into the time and the memory of one input. */
-const [STEPS_MAX, SECONDS_MAX] = [300, 60];
+const [STEPS_MAX, SECONDS_MAX] = [600, 60];
 
-export const whyTooLongToPlay = (steps: readonly string[]): string | undefined =>
-  whyTooLong(steps, STEPS_MAX, SECONDS_MAX);
+/** The seconds of a wait that is longer than `SECONDS_MAX`, in which timers are late. Undefined for any other step. */
+export const longWaitSecondsOf = (step: string): number | undefined => {
+  const seconds = Number(/^wait (.*)/.exec(step)?.[1]);
+  return seconds > SECONDS_MAX ? seconds : undefined;
+};
+
+/** The step that takes these steps `count` times. */
+export const repeated = (count: number, steps: readonly string[]): string =>
+  `repeat ${count} (${steps.join('; ')})`;
+
+/** The parts of a `repeat`. Undefined for any other step. */
+export const parseRepeat = (step: string): { count: number; steps: string[] } | undefined => {
+  const [, count, steps] = /^repeat ([1-9]\d{0,2}) ?\(([^()]*)\)$/.exec(step) ?? [];
+  return steps === undefined
+    ? undefined
+    : { count: Number(count), steps: steps.split(';').map((each) => each.trim()) };
+};
+
+/** The steps, with each `repeat` written out. */
+export const unrolled = (steps: readonly string[]): string[] =>
+  steps.flatMap((step) => {
+    const repeat = parseRepeat(step);
+    return repeat ? Array.from({ length: repeat.count }, () => repeat.steps).flat() : step;
+  });
+
+export const whyTooLongToPlay = (written: readonly string[]): string | undefined => {
+  const count = written
+    .map(parseRepeat)
+    .reduce((sum, repeat) => sum + (repeat ? repeat.count * repeat.steps.length : 1), 0);
+  if (count > STEPS_MAX) return `it has ${count} steps; ${STEPS_MAX} are the most`;
+  const steps = unrolled(written);
+  const short = steps.filter((step) => longWaitSecondsOf(step) === undefined);
+  if (steps.length - short.length > 1) return `only one wait may be longer than ${SECONDS_MAX} s`;
+  return whyTooLong(short, STEPS_MAX, SECONDS_MAX);
+};
 
 /** The words after each verb but `ask`. `NODE` stands for the name of a node. */
 const FORMS: { readonly [verb: string]: RegExp } = {
@@ -31,12 +64,12 @@ const FORMS: { readonly [verb: string]: RegExp } = {
   round: /^ NODE(?: NODE)+$/,
   exchange: /^ NODE(?: NODE)+$/,
   release: /^$/,
-  calm: /^(?: NODE)*$/,
+  calm: /^(?: NODE)*$|^ (?:[1-9]\d|1\d\d)$/,
   lose: /^ NODE NODE(?: [1-9]\d*)?$/,
   drop: /^ NODE$/,
   twice: /^ NODE NODE(?: [1-9]\d*)?$/,
-  copy: /^ NODE NODE(?: [1-9]\d*)?$/,
-  wait: /^ \d+(?:\.\d{1,3})?$/,
+  copy: /^ NODE NODE(?: [1-9]\d*| all)?$/,
+  wait: /^ \d{1,6}(?:\.\d{1,3})?$/,
   skew: /^ NODE \d{1,6}$/,
   stop: /^ NODE$/,
   restart: /^ NODE$/,
@@ -44,9 +77,12 @@ const FORMS: { readonly [verb: string]: RegExp } = {
   'trip-at-start': /^ NODE [1-9]\d*$/,
 };
 
+/** The first words of the single steps. Tokens spell a verb by its index here. */
 export const VERBS: readonly string[] = ['ask', ...Object.keys(FORMS)];
 
 export const isStep = (cluster: Cluster, step: string): boolean => {
+  const repeat = parseRepeat(step);
+  if (repeat) return repeat.steps.every((each) => isStep(cluster, each));
   const [verb = '', ...words] = step.split(' ');
   if (verb === 'ask') {
     const [node = '', ...request] = words;
@@ -60,6 +96,8 @@ export const isStep = (cluster: Cluster, step: string): boolean => {
 
 const whyNoStep = (cluster: Cluster, step: string): string => {
   const [verb, node = ''] = step.split(' ');
+  if (verb === 'repeat')
+    return `"${step}" is no step; write "repeat 10 (STEP; STEP)", with semicolons between its steps`;
   const examples = operationsOf(cluster, node).map(operationText);
   return verb === 'ask' && examples.length > 0
     ? `"${step}" is no request; ${node} takes those like ${examples.join(', ')}`
@@ -90,7 +128,7 @@ export const readLine = (clusters: readonly Cluster[], line: string): Schedule |
   if (wrong === undefined)
     return (
       whyTooLongToPlay(steps) ??
-      cluster.refusalOf?.(steps) ?? { cluster: name, steps, seed: Number(seed) }
+      cluster.refusalOf?.(unrolled(steps)) ?? { cluster: name, steps, seed: Number(seed) }
     );
   const fitting = clusters.find((other) => steps.every((step) => isStep(other, step)));
   return fitting

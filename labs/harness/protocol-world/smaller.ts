@@ -2,7 +2,16 @@
  * Shrinks a failing schedule for the simulator of `explore`: lists shorter schedules that may fail in the same way, the
  * most promising first.
  */
-import type { Schedule } from './schedule.ts';
+import {
+  longWaitSecondsOf,
+  parseRepeat,
+  repeated,
+  whyTooLongToPlay,
+  type Schedule,
+} from './schedule.ts';
+
+/** Removing single steps from a longer schedule would use up all attempts at shrinking. */
+const SINGLE_CUTS_STEPS_MAX = 40;
 
 /** The two nodes of a step that delivers one message. */
 const linkOf = (step: string): readonly string[] => /^pass (\S+) (\S+)/.exec(step)?.slice(1) ?? [];
@@ -71,5 +80,39 @@ export const smallerSchedules = ({ cluster, steps, seed }: Schedule): Schedule[]
       steps: fewer,
       seed,
     })),
+  ];
+};
+
+/** Shorter forms of a `repeat` or a long wait. Taken again and again, they lead to about the least that fails. */
+const shorterSteps = (step: string): string[] => {
+  const seconds = longWaitSecondsOf(step);
+  if (seconds) return [8, 2].map((divisor) => `wait ${Math.ceil(seconds / divisor)}`);
+  const repeat = parseRepeat(step);
+  if (!repeat) return [];
+  const counts = [2, 4, 16].map((divisor) => repeat.count - Math.ceil(repeat.count / divisor));
+  return [...new Set(counts)].flatMap((count) => (count > 0 ? repeated(count, repeat.steps) : []));
+};
+
+/** Removes a half, a quarter or an eighth of the steps, the later ones first. */
+const blockCuts = (steps: readonly string[]): (readonly string[])[] =>
+  [2, 4, 8].flatMap((parts) => {
+    const length = Math.ceil(steps.length / parts);
+    return Array.from({ length: parts }, (_, at) =>
+      steps.toSpliced(Math.max(0, steps.length - (at + 1) * length), length),
+    );
+  });
+
+/** Like `smallerSchedules`, for a schedule that may be long. What makes each attempt expensive is shortened first. */
+export const smallerStretchedSchedules = (schedule: Schedule): Schedule[] => {
+  const { cluster, steps, seed } = schedule;
+  const shorter = steps.flatMap((step, at) =>
+    shorterSteps(step).map((each) => steps.with(at, each)),
+  );
+  const isLong = steps.length > SINGLE_CUTS_STEPS_MAX;
+  return [
+    ...[...shorter, ...(isLong ? blockCuts(steps) : [])]
+      .filter((fewer) => !whyTooLongToPlay(fewer))
+      .map((fewer) => ({ cluster, steps: fewer, seed })),
+    ...(isLong ? [] : smallerSchedules(schedule)),
   ];
 };

@@ -7,26 +7,25 @@
  * If the control fails too, the scene shows the mistake of an earlier check.
  */
 import type { Scene } from '#labs/harness/protocol-world/inputs.ts';
+import { restart } from '#labs/harness/protocol-world/stretch.ts';
 
 /** Returns the steps that run these requests one after the other, without a fault. */
 export const inTurn = (...requests: readonly string[]): string =>
   requests.map((request) => `ask ${request}, release`).join(', ');
 
 /** Returns the steps of a request that reaches only these replicas. None of its messages stays in the network. */
-const among = (request: string, replicas: string): string => {
+export const among = (request: string, replicas: string): string => {
   const [client] = request.split(' ');
   return `ask ${request}, exchange ${client} ${replicas}, drop ${client}`;
 };
 
-const reads = (...quorums: readonly string[]): string =>
+export const reads = (...quorums: readonly string[]): string =>
   quorums.map((quorum) => among('cleo read', quorum)).join(', ');
 
-const restart = (node: string): string => `stop ${node}, restart ${node}`;
-
 /** ann's write has had its first round. */
-const BEGUN = 'ask ann write 5, round ann s1 s2';
+export const BEGUN = 'ask ann write 5, round ann s1 s2';
 /** s3 has missed a finished write. */
-const WRITTEN = among('ann write 5', 's1 s2');
+export const WRITTEN = among('ann write 5', 's1 s2');
 const BOTH_WAYS = ['ann', 'ben'].map((one, place, both) => [one, both[1 - place]!] as const);
 
 export const LAST_WRITE: readonly Scene[] = [

@@ -7,6 +7,7 @@
  * If the control fails too, the scene shows the mistake of an earlier check.
  */
 import type { Scene } from '#labs/harness/protocol-world/inputs.ts';
+import { restart } from '#labs/harness/protocol-world/stretch.ts';
 import {
   again,
   alone,
@@ -19,7 +20,6 @@ import {
   PAID,
   PAY,
   POWER_CUT,
-  restart,
   times,
   TRIPPED,
   upTo,

@@ -20,7 +20,6 @@ export const NODES: readonly string[] = ['valley', 'hill', 'c1'];
 export const POWER_CUT = NODES.map((node) => `stop ${node}`).join(', ');
 
 export const upTo = (count: number): number[] => Array.from({ length: count }, (_, at) => at + 1);
-export const restart = (node: string): string => `stop ${node}, restart ${node}`;
 
 export const times = (count: number, steps: string): string => Array(count).fill(steps).join(', ');
 

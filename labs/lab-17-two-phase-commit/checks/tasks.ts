@@ -10,6 +10,7 @@ import { shardOf } from '../given.ts';
 import { MEMBERS } from './clusters.ts';
 import { answeredUnlessLocked } from './laws.ts';
 import { AT_MOST_ONCE, CRASHES, OVERLAP, RECOVERY, VOTES } from './scenes.ts';
+import { LONG_AT_MOST_ONCE, LONG_CRASHES, LONG_OVERLAP, LONG_RECOVERY } from './stretched.ts';
 
 /**
  * Reads of all accounts arrive right after the first prepares. The longest wait of a read measures how long locks are
@@ -67,12 +68,14 @@ export const TASKS: readonly Task[] = [
     law: 'Lost and doubled messages move hours once',
     points: 20,
     scenes: AT_MOST_ONCE,
+    stretched: LONG_AT_MOST_ONCE,
   },
   {
     id: '17.3',
     law: 'Payments and reads that overlap end, and are linearizable',
     points: 20,
     scenes: OVERLAP,
+    stretched: [...CONTESTS, ...LONG_OVERLAP],
     search: { faults: ['lose', 'duplicate'], runs: 60 },
     figure: { schedules: CONTESTS, of: figureOf },
   },
@@ -81,6 +84,7 @@ export const TASKS: readonly Task[] = [
     law: 'A crash after any action leaves all or nothing',
     points: 20,
     scenes: CRASHES,
+    stretched: LONG_CRASHES,
     search: { faults: FAULTS, runs: 60 },
     // A lock that outlasts a crash is safe, and costs the points of 17.5 alone.
     eventually: [answeredUnlessLocked],
@@ -90,6 +94,7 @@ export const TASKS: readonly Task[] = [
     law: 'After a crash, every lock ends and a new payment commits',
     points: 14,
     scenes: RECOVERY,
+    stretched: LONG_RECOVERY,
     search: { faults: FAULTS, runs: 40 },
     about: 'no-answer',
     goal: goalOf,

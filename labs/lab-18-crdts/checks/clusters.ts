@@ -13,11 +13,8 @@ const AMOUNTS = [1, 2, 5, 9, -1, -3, -7];
 /** Most requests are about the same item. */
 const ITEMS = ['milk', 'milk', 'milk', 'eggs'];
 
-/**
- * After this many updates, a random run makes only reads. With more, a correct design that sends each update separately
- * would run out of time.
- */
-const UPDATES_MAX = 16;
+/** The most updates that a `calm` of 10 s has to spread. After so many, a random run makes only reads. */
+export const UPDATES_MAX = 16;
 
 const readsNext = (draw: Draw): boolean => draw.next() < 0.25 || draw.unique() > UPDATES_MAX;
 

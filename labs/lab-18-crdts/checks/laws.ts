@@ -7,14 +7,15 @@ import type { ProtocolCall } from '#contracts/protocol.ts';
 import type { Law } from '#labs/harness/protocol-world/cluster.ts';
 import { wellFormed } from '#labs/harness/protocol-world/laws.ts';
 import { answerText, operationText } from '#labs/harness/protocol-world/operations.ts';
+import { sum } from '#reference/layers/shared/sum.ts';
 import { valueText } from '#reference/sim/protocol/json.ts';
 import { Facts, knowledgeOf } from './knowledge.ts';
 
 /**
- * If a read may know, but need not know, more updates than this, it has too many correct answers to list. It is not
- * judged.
+ * If a read has more correct answers than this, it is not judged. Only a learner's own schedule can have amounts that
+ * differ so much.
  */
-const OPTIONAL_UPDATES_MAX = 10;
+const SUMS_MAX = 4_096;
 /** A finding lists at most this many amounts or sums. */
 const LISTED_MAX = 6;
 
@@ -84,21 +85,16 @@ const amountsText = (updates: readonly ProtocolCall[]): string =>
     ', ',
   ) || 'no update';
 
-/**
- * Maps each sum of all `known` updates and some `optional` ones to the optional updates that are necessary for that
- * sum.
- */
+/** Each sum of all `known` updates and some `optional` ones. Undefined if there are too many. */
 const sumsOf = (
   known: readonly ProtocolCall[],
   optional: readonly ProtocolCall[],
-): ReadonlyMap<number, readonly ProtocolCall[]> => {
-  const base = known.map(amountOf).reduce((a, b) => a + b, 0);
-  const sums = new Map<number, readonly ProtocolCall[]>([[base, []]]);
-  for (const update of optional)
-    for (const [before, needed] of new Map(sums)) {
-      const sum = before + amountOf(update);
-      sums.set(sum, sums.get(sum)?.filter((each) => needed.includes(each)) ?? [...needed, update]);
-    }
+): ReadonlySet<number> | undefined => {
+  const sums = new Set([sum(known.map(amountOf))]);
+  for (const amount of optional.map(amountOf)) {
+    for (const before of [...sums]) sums.add(before + amount);
+    if (sums.size > SUMS_MAX) return undefined;
+  }
   return sums;
 };
 
@@ -108,18 +104,23 @@ export const isSum: Law = ({ history, mayKnow }) => {
   for (const read of reads) {
     const known = updates.filter((update) => mustKnow(update, read));
     const optional = updates.filter((update) => !known.includes(update) && mayKnow(update, read));
-    if (optional.length > OPTIONAL_UPDATES_MAX) continue;
     const sums = sumsOf(known, optional);
-    const needed = sums.get(read.response!.output as number);
-    if (!needed) {
+    if (!sums) continue;
+    const answer = read.response!.output as number;
+    if (!sums.has(answer)) {
       const perhaps = optional.length > 0 ? `, and may know ${amountsText(optional)}` : '';
       return wrongRead(read, {
         headline: 'A read is not the sum of the updates',
-        expected: listed([...sums.keys()], ' or '),
+        expected: listed([...sums], ' or '),
         because: `${read.node} must know ${amountsText(known)}${perhaps}`,
       });
     }
-    for (const update of needed) learned.add(update, read);
+    // The replica has learned each update without which the answer is impossible. Equal amounts share that fate.
+    for (const equals of Map.groupBy(optional, amountOf).values()) {
+      const others = optional.filter((update) => update !== equals[0]);
+      if (!sumsOf(known, others)!.has(answer))
+        for (const update of equals) learned.add(update, read);
+    }
   }
   return undefined;
 };
@@ -131,8 +132,9 @@ const inputOf = ({ input }: ProtocolCall): { kind: string; item: string } =>
 export const addWins: Law = ({ history, mayKnow }) => {
   const { updates, reads, learned, mustKnow } = knowledgeOf(history);
   const dropped = new Facts();
+  const byRequest = Map.groupBy(updates, ({ input }) => operationText(input));
   const updatesOf = (kind: string, item: string): readonly ProtocolCall[] =>
-    updates.filter((update) => inputOf(update).kind === kind && inputOf(update).item === item);
+    byRequest.get(`${kind} ${item}`) ?? [];
   /**
    * Whether a crash may have undone the effect of a remove. A remove can find that another replica has already ended
    * the add, and its replica may lose that knowledge in a crash.

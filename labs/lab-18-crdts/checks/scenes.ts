@@ -7,12 +7,11 @@
  * If the control fails too, the scene shows the mistake of an earlier check.
  */
 import type { Scene } from '#labs/harness/protocol-world/inputs.ts';
+import { restart } from '#labs/harness/protocol-world/stretch.ts';
 import { REPLICAS } from './clusters.ts';
 
 /** Two replicas exchange messages, also if they send only from a timer. The third stays cut off. */
-const meet = (a: string, b: string): string => `wait 2, exchange ${a} ${b}`;
-
-const restart = (node: string): string => `stop ${node}, restart ${node}`;
+export const meet = (a: string, b: string): string => `wait 2, exchange ${a} ${b}`;
 
 const times = (count: number, step: (place: number) => string): string =>
   Array.from({ length: count }, (_, place) => step(place)).join(', ');
@@ -29,7 +28,7 @@ const inEachOrder = (story: (a: string, b: string, c: string) => Scene): readonl
     ),
   );
 
-const ofCounter = (scenes: readonly Scene[]): readonly Scene[] =>
+export const ofCounter = (scenes: readonly Scene[]): readonly Scene[] =>
   scenes.map((scene) => `counter: ${scene}`);
 
 /** This scene tests the main idea of the counter. A program that lacks it fails 18.1 and 18.4. */

@@ -8,6 +8,7 @@ import type { Costs } from '#labs/harness/protocol-world/run.ts';
 import { REPLICAS } from './clusters.ts';
 import { isRead } from './knowledge.ts';
 import { ADDS, COUNTS, FAULTS, REMOVES } from './scenes.ts';
+import { calmAfter, LONG_ADDS, LONG_COUNTS, LONG_FAULTS, LONG_REMOVES } from './stretched.ts';
 
 const SECONDS = 20;
 
@@ -51,14 +52,22 @@ export const TASKS: readonly Task[] = [
     law: 'A counter answers at once, and converges to the sum',
     points: 22,
     scenes: COUNTS,
+    stretched: LONG_COUNTS,
     search: { faults: ['duplicate'], runs: 30 },
   },
-  { id: '18.2', law: 'A remove ends every add that it has observed', points: 22, scenes: REMOVES },
+  {
+    id: '18.2',
+    law: 'A remove ends every add that it has observed',
+    points: 22,
+    scenes: REMOVES,
+    stretched: LONG_REMOVES,
+  },
   {
     id: '18.3',
     law: 'An add stays unless a remove has observed it',
     points: 22,
     scenes: ADDS,
+    stretched: [[...WORKLOAD, calmAfter(10 * SECONDS)].join(', '), ...LONG_ADDS],
     search: { faults: ['duplicate'], runs: 50 },
     figure: { schedules: [[...WORKLOAD, 'calm'].join(', ')], of: figureOf },
   },
@@ -67,6 +76,7 @@ export const TASKS: readonly Task[] = [
     law: 'After losses and crashes, all agree and keep each update',
     points: 24,
     scenes: FAULTS,
+    stretched: LONG_FAULTS,
     search: { faults: ['lose', 'duplicate', 'crash'], runs: 100 },
   },
 ];

@@ -1,0 +1,117 @@
+/**
+ * The stretched scenes of lab 17 (two-phase commit): long waits, long histories and restarts. They follow the scenes of
+ * `scenes.ts`. Add new ones at the end of a list, because tokens name them by their index.
+ */
+import type { Scene } from '#labs/harness/protocol-world/inputs.ts';
+import {
+  atEachPoint,
+  restart,
+  withLongHistory,
+  withLongWaits,
+  withRestarts,
+  withRestartsThroughout,
+  type Story,
+} from '#labs/harness/protocol-world/stretch.ts';
+import { SHARDS } from './clusters.ts';
+import { alone, bothWays, DECIDED, DOOMED, IN_DOUBT, NODES, PAID, PAY } from './stories.ts';
+
+/** The messages of a payment arrive one by one, until only the hill lacks the decision. */
+const ONE_BY_ONE = 'pass c1 valley, pass valley c1, pass c1 hill, pass hill c1, round c1 valley';
+const PAYMENT: Story = { before: PAY, during: ONE_BY_ONE, after: 'calm' };
+const HILL_IN_DOUBT = `${DECIDED}, round c1 valley, drop hill`;
+
+/** Every message that a shard has ever got arrives again. */
+const ALL_AGAIN = 'copy c1 hill all, copy valley hill all, copy hill valley all';
+/** A new payment commits, and the old votes do not count for one that is not covered. */
+const GOES_ON = `calm, ask c1 pay ann eli 30, round c1 hill, copy valley c1 all, calm, ${alone('c2 pay dora ann 3')}`;
+
+/** Two payments that cancel each other, so that any number of them is covered. */
+const thereAndBack = (one: string, other: string, delivery: string): string =>
+  `ask c1 pay ${one} ${other} 1, ${delivery}, ask c1 pay ${other} ${one} 1, ${delivery}`;
+
+/** A hundred payments lie between `before` and `after`. */
+const withManyPayments = (story: Story): Scene[] => withLongHistory(story, 50);
+
+export const LONG_AT_MOST_ONCE: readonly Scene[] = [
+  ...bothWays(withLongWaits(PAYMENT, SHARDS)),
+  // The hill has voted yes for a payment that cannot commit.
+  ...bothWays(
+    withLongWaits({ during: `${DOOMED}, round c1 valley`, after: 'calm' }, SHARDS).slice(1),
+  ),
+  ...withManyPayments({
+    before: PAID,
+    during: thereAndBack('ben', 'eli', 'release'),
+    after: `${ALL_AGAIN}, ${GOES_ON}`,
+  }),
+  ...bothWays(
+    withManyPayments({
+      before: HILL_IN_DOUBT,
+      during: thereAndBack('ben', 'ann', 'exchange c1 valley'),
+      after: 'drop hill, calm',
+    }),
+  ),
+];
+
+const READS = 'ask valley read ann, ask hill read dora';
+
+export const LONG_OVERLAP: readonly Scene[] = [
+  ...bothWays([
+    // A read comes at each point of a payment, also of one within a shard.
+    ...atEachPoint(PAYMENT, READS),
+    ...atEachPoint(
+      { before: 'ask c1 pay ann ben 4', during: 'pass c1 valley, pass valley c1', after: 'calm' },
+      'ask valley read ann, ask valley read ben',
+    ),
+    // A lock holds however long the decision takes, against reads and against payments that wait.
+    ...withLongWaits(
+      { before: HILL_IN_DOUBT, during: 'ask hill read dora', after: `${READS}, calm` },
+      SHARDS,
+    ),
+    ...withLongWaits(
+      {
+        before: 'ask c1 pay ann dora 7, round c1 valley, round c1 hill',
+        during: 'round c1 hill, ask c2 pay ann ben 6, round c2 valley',
+        after: 'exchange c2 valley, ask c2 pay ann ben 6, exchange c2 valley, calm',
+      },
+      ['c1'],
+    ),
+    // An abort must reach a shard that has locked, however late.
+    ...withManyPayments({
+      before: `${DOOMED}, round c1 valley, round c1 valley, drop hill`,
+      during: thereAndBack('ben', 'ann', 'exchange c1 valley'),
+      after: 'drop hill, calm',
+    }),
+  ]),
+];
+
+/** The same payment is made twice. */
+const TWICE = `${PAY}, ${ONE_BY_ONE}, release, ${PAY}, ${ONE_BY_ONE}, release`;
+
+export const LONG_CRASHES: readonly Scene[] = [
+  ...bothWays([
+    ...withRestarts({ ...PAYMENT, after: `release, ${ALL_AGAIN}, calm` }, NODES),
+    withRestartsThroughout(`${TWICE}, ${ALL_AGAIN}`, SHARDS) + ', calm',
+    withRestartsThroughout(`${DOOMED}, ${ONE_BY_ONE}, release, ${ALL_AGAIN}`, SHARDS) + ', calm',
+    ...withManyPayments({
+      before: `${DECIDED}, round c1 valley, stop hill`,
+      during: thereAndBack('ben', 'ann', 'release'),
+      after: `${restart('c1')}, calm`,
+    }),
+    // c1 is down for a long time, after its decision or before it.
+    ...[HILL_IN_DOUBT, IN_DOUBT].flatMap((before) =>
+      withLongWaits({ before, during: 'stop c1', after: 'calm' }, SHARDS),
+    ),
+  ]),
+  ...withManyPayments({
+    before: PAID,
+    during: thereAndBack('ben', 'eli', 'release'),
+    after: `${restart(...NODES)}, ${ALL_AGAIN}, ${GOES_ON}`,
+  }),
+];
+
+export const LONG_RECOVERY: readonly Scene[] = bothWays([
+  ...withRestarts({ ...PAYMENT, after: `drop c1, calm, ${alone('c1 pay dora ann 3')}` }, NODES),
+  ...[HILL_IN_DOUBT, IN_DOUBT].flatMap((before) =>
+    withLongWaits({ before, during: 'stop c1', after: 'calm' }, SHARDS),
+  ),
+]);
