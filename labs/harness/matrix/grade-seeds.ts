@@ -8,7 +8,7 @@ import { nodeHost } from '../grading/node/host.ts';
 import { remarksOn } from '../grading/remarks.ts';
 import type { CheckResult, Remark } from '../grading/result.ts';
 import type { Runner } from '../grading/runner.ts';
-import { type LoadedCode, openRunner, type Target } from '../grading/target.ts';
+import { type LoadedCode, openRunner, type Seeds, type Target } from '../grading/target.ts';
 import { withLoaded } from '../grading/with-loaded.ts';
 
 /** The results under one seed: one for each check, in the order of the checks. */
@@ -52,8 +52,12 @@ export interface SeedTerms {
   readonly child?: SharedChild;
 }
 
-/** The questions of a learner change with the seed as well. */
-const ownSeedOf = (seed: string): string => `own${seed}`;
+/** The seeds that the matrix uses: `1`, `2` and so on. */
+export const seedNames = (count: number): string[] =>
+  Array.from({ length: count }, (_, index) => String(index + 1));
+
+/** The seeds of one grading. The questions of a learner change with the seed as well. */
+export const seedsOf = (seed: string): Seeds => ({ seed, ownSeed: `own${seed}` });
 
 /**
  * Grades a subject under each seed in turn.
@@ -69,7 +73,7 @@ export const gradeSeeds = async (
     if (answersProblem) throw new Error(answersProblem.reason);
     const graded: SeedResult[] = [];
     for (const seed of seeds) {
-      const terms = { seed, ownSeed: ownSeedOf(seed) };
+      const terms = seedsOf(seed);
       const results: CheckResult[] = [];
       for (const check of checks) {
         const result = await gradeCheck(code, check, terms);

@@ -6,7 +6,9 @@
  *   npm run matrix lab 07          one lab
  *   npm run matrix seeds 100       100 seeds, for a run overnight
  *   npm run matrix without 07.4    leaves a check out, and must then fail: a negative control
+ *   npm run matrix mutate lab 17   mutation testing: lists the changes of single lines that no check notices
  */
+import { statSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { Fault } from '#contracts/faults.ts';
 import { answerFlags } from '#reference/commands/dashes.ts';
@@ -44,6 +46,8 @@ const optionSpec: OptionSpec = {
   lab: { value: 'NUMBER', summary: 'that lab alone' },
   seeds: { value: 'N', summary: 'seeds of what must pass', byDefault: String(SEEDS) },
   without: { value: 'CHECK', summary: 'leaves a check out, and must then fail: the red control' },
+  mutate: { summary: 'changes single lines of correct programs, and lists survivors' },
+  of: { value: 'DIR', summary: 'with mutate and lab: changes the program in that folder' },
   help: { summary: 'these lines' },
 };
 
@@ -51,12 +55,25 @@ interface Request {
   readonly labs: readonly Lab[];
   readonly seeds: number;
   readonly without: readonly string[];
+  readonly folder: string | undefined;
 }
 
 const labsNamed = (name: string | undefined): readonly Lab[] => {
   const lab = name === undefined ? undefined : findLab(name);
   if (name !== undefined && !lab) throw new Fault('usage', `lab: this kit has no lab ${name}`);
   return lab ? [lab] : allLabs();
+};
+
+const readFolder = ({ values }: ParsedArgs): string | undefined => {
+  const folder = values.get('of');
+  if (folder === undefined) return undefined;
+  if (!values.has('mutate') || !values.has('lab')) {
+    throw new Fault('usage', '"of" needs "mutate" and a lab: type mutate lab NUMBER of DIR');
+  }
+  if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) {
+    throw new Fault('usage', `of: there is no folder ${folder}`);
+  }
+  return folder;
 };
 
 const readRequest = async (args: ParsedArgs): Promise<Request> => {
@@ -71,6 +88,7 @@ const readRequest = async (args: ParsedArgs): Promise<Request> => {
     labs,
     seeds: wholeNumber(args, 'seeds', SEEDS, [1, SEEDS_MAX]),
     without: without === undefined ? [] : [without],
+    folder: readFolder(args),
   };
 };
 
@@ -160,19 +178,25 @@ const main = async (typed: readonly string[]): Promise<number> => {
   const args = readWords(flags.asksFor === 'help' ? ['help'] : flags.words, optionSpec, 0);
   if (args.values.has('help')) {
     say(
-      'npm run matrix [OPTIONS]: the checks of the labs are neither too strict nor too lax.',
+      'npm run matrix [OPTIONS]: tests that no check is too strict or too lax.',
       '',
       ...describeWords(optionSpec),
     );
     return EXIT.ok;
   }
-  const { labs, seeds, without } = await readRequest(args);
+  const { labs, seeds, without, folder } = await readRequest(args);
+  const atOnce = Math.max(2, availableParallelism());
+  if (args.values.has('mutate')) {
+    // This module loads a compiler. It is imported late, so that a mistyped option is reported without that delay.
+    const { mutate } = await import('./mutate.ts');
+    return mutate({ labs, seeds, without, folder, atOnce });
+  }
   const matrix = await runMatrix({
     labs,
     seeds,
     without,
     mutantSeeds: Math.min(seeds, MUTANT_SEEDS_MAX),
-    atOnce: Math.max(2, availableParallelism()),
+    atOnce,
     onRow: sayRow,
   });
   const wrongPairs: string[] = [];

@@ -12,7 +12,13 @@
 import { messageOf } from '#contracts/faults.ts';
 import type { Lab } from '#labs/catalog.ts';
 import type { Check, Place } from '#checkpoint';
-import { createSharedChild, gradeSeeds, type SeedResult, type SharedChild } from './grade-seeds.ts';
+import {
+  createSharedChild,
+  gradeSeeds,
+  seedNames,
+  type SeedResult,
+  type SharedChild,
+} from './grade-seeds.ts';
 import { loadMutants, mutantsOf, solutionOf, stubOf, wheatsOf, withWheat } from './subjects.ts';
 import { NO_RESULT, type Mutant } from './mutant.ts';
 import type { CheckResult, Remark } from '../grading/result.ts';
@@ -206,9 +212,6 @@ const jobsOf = async (lab: Lab, terms: MatrixTerms): Promise<readonly Job[]> => 
     ),
   ];
 };
-
-const seedNames = (count: number): string[] =>
-  Array.from({ length: count }, (_, index) => String(index + 1));
 
 /** The problems of all seeds, each sentence once with the seeds that it is about. */
 const gather = (problems: ReadonlyMap<string, readonly string[]>): string[] =>

@@ -43,6 +43,10 @@ const wheatsFolder = (lab: Lab): string => path.join(solutionOf(lab), 'wheats');
 export const wheatsOf = (lab: Lab): readonly string[] =>
   existsSync(wheatsFolder(lab)) ? readdirSync(wheatsFolder(lab)).sort() : [];
 
+/** The files that a wheat has in its own folder. */
+export const filesOfWheat = (lab: Lab, wheat: string): readonly string[] =>
+  readdirSync(path.join(wheatsFolder(lab), wheat));
+
 /** Assembles a wheat in a temporary folder, calls `use` with that folder, and deletes it afterwards. */
 export const withWheat = async <Value>(
   lab: Lab,
@@ -55,9 +59,8 @@ export const withWheat = async <Value>(
     for (const file of lab.files) {
       cpSync(path.join(solutionOf(lab), file), path.join(folder, file));
     }
-    const own = path.join(wheatsFolder(lab), wheat);
-    for (const file of readdirSync(own)) {
-      const text = readFileSync(path.join(own, file), 'utf8');
+    for (const file of filesOfWheat(lab, wheat)) {
+      const text = readFileSync(path.join(wheatsFolder(lab), wheat, file), 'utf8');
       // The assembled files are all in one folder, as a learner's are.
       writeFileSync(path.join(folder, file), text.replaceAll("from '../../", "from './"));
     }

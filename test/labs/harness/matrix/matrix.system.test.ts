@@ -71,16 +71,20 @@ describe('the red control', () => {
     await expect(grade('const')).rejects.toThrow(/does not apply: \d+ times/);
   });
 
-  it.each([['without', '99.9'], ['lab', '99'], ['seeds', 'many'], ['quickly']])(
-    'is not misunderstood: %s %s',
-    (...words) => {
-      const { status, stderr } = spawnSync(process.execPath, [...PROGRAM, ...words], {
-        encoding: 'utf8',
-      });
-      expect(stderr).toMatch(/^usage: /);
-      expect(status).toBe(64);
-    },
-  );
+  it.each([
+    ['without', '99.9'],
+    ['lab', '99'],
+    ['seeds', 'many'],
+    ['quickly'],
+    ['lab', '00', 'of', 'labs'],
+    ['mutate', 'lab', '00', 'of', 'nowhere'],
+  ])('is not misunderstood: %s %s', (...words) => {
+    const { status, stderr } = spawnSync(process.execPath, [...PROGRAM, ...words], {
+      encoding: 'utf8',
+    });
+    expect(stderr).toMatch(/^usage: /);
+    expect(status).toBe(64);
+  });
 });
 
 it('some mutant reaches each diagnosis that the labs share', () => {
