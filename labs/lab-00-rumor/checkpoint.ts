@@ -2,8 +2,9 @@
  * The checks of lab 00, the warm-up, in which three nodes spread a rumor. They test a lost message, a crash of the node
  * that started the rumor, and an old rumor that comes back.
  */
-import { withHints, type Checkpoint } from '#checkpoint';
+import { withHints, type Check, type Checkpoint } from '#checkpoint';
 import { protocolChecks, type Task } from '#labs/harness/protocol-world/checks.ts';
+import { scheduleIn } from '#labs/harness/protocol-world/inputs.ts';
 import { ownSchedules } from '#labs/harness/protocol-world/own.ts';
 import { hints, hintsByDiagnosis } from './hints.ts';
 import { CLUSTERS } from './laws.ts';
@@ -45,9 +46,38 @@ const TASKS: readonly Task[] = [
   },
 ];
 
+/**
+ * Further scenes, for programs to which nothing happens in the scenes above. They count even if an earlier check fails.
+ * Their tokens spell out the steps, so they take no index from `scenes`.
+ */
+const FURTHER_SCENES: { readonly [check: string]: readonly string[] } = {
+  '00.2': [
+    // A rumor may die with its teller. Without faults it must spread, or a node that keeps no rumor would pass.
+    'ask ann spread friday, calm',
+    // ben learns the rumor even if he has to ask for it.
+    'ask ann spread friday, wait 10, exchange ben ann, drop ann, calm ann',
+  ],
+  '00.3': [
+    // An old message follows a new one even if ann sends only from a timer.
+    'ask ann spread friday, wait 10, pass ann ben, drop ben, ' +
+      'ask ann spread sunday, wait 10, pass ann ben, copy ann ben 2, calm',
+  ],
+};
+
+const withFurtherScenes = (check: Check): Check => ({
+  ...check,
+  inputs: (draw) => [
+    ...check.inputs(draw),
+    ...(FURTHER_SCENES[check.id] ?? []).map((line) => ({
+      ...scheduleIn(CLUSTERS, line),
+      isQuiet: true,
+    })),
+  ],
+});
+
 /** `laws.ts` has the nodes and the laws. */
 export const checkpoint: Checkpoint = {
-  checks: withHints(hints, protocolChecks(CLUSTERS, TASKS)),
+  checks: withHints(hints, protocolChecks(CLUSTERS, TASKS).map(withFurtherScenes)),
   hintsByDiagnosis,
   own: ownSchedules(CLUSTERS, '00.4', 'ask ann spread friday'),
   notCovered: 'two tellers at once, and a node that restarts (lab 07)',

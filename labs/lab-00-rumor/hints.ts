@@ -26,6 +26,11 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
   'misuses-host': [
     'A node has only the timers of its host. `host.setTimer` takes a name and milliseconds, and calls `elapsed`.',
   ],
+  'no-view': ['The checks call `view` to see what a node knows. Keep the line `view: () => rumor.text` of the stub.'],
+  'never-keeps': [
+    'A message has arrived, but the node still shows what it showed before. Which line should change `rumor`?',
+    '`receive` must keep the line `rumor = heard`. If it returns before that line, compare the two versions by hand.',
+  ],
   endless: [
     'Each message that arrives makes a node send two more. When does that end?',
     'Let `receive` set the timer, and leave the telling to `elapsed`.',

@@ -1,8 +1,10 @@
 /** The three nodes of lab 00, the warm-up, and the properties (laws) that must hold for the rumors that they show. */
 import type { Place } from '#checkpoint';
-import type { ProtocolRun } from '#contracts/protocol.ts';
+import type { ProtocolCall, ProtocolRun } from '#contracts/protocol.ts';
 import type { Cluster, Law } from '#labs/harness/protocol-world/cluster.ts';
 import type { Spread } from './given.ts';
+
+const NAMES = ['ann', 'ben', 'cleo'];
 
 /** In each scene, one node starts the rumor and makes all corrections. */
 const toldIn = ({ history }: ProtocolRun): { teller: string; texts: readonly string[] } => ({
@@ -14,6 +16,22 @@ const toldIn = ({ history }: ProtocolRun): { teller: string; texts: readonly str
 const placeOf = (symbol: string): Place => ({ file: 'rumor.ts', symbol, formerSymbol: 'node' });
 
 const quoted = (view: unknown): string => JSON.stringify(view) ?? 'no text';
+
+/**
+ * Requires a view of each node. The other laws take a node without a view for one that has crashed, and so ask nothing
+ * of it. Before the first fault, no node has crashed.
+ */
+const allHaveViews: Law = ({ faultless, views }) => {
+  const name = NAMES.find((each) => !Object.hasOwn(views, each));
+  if (!faultless || name === undefined) return undefined;
+  return {
+    diagnosis: 'no-view',
+    headline: 'The checks cannot see what a node knows',
+    saw: `${name} has no function view`,
+    expected: 'a function view that returns the text of the rumor',
+    because: 'the checks see only what each node shows',
+  };
+};
 
 const tellerKeepsLatest: Law = (run) => {
   const { teller, texts } = toldIn(run);
@@ -27,6 +45,43 @@ const tellerKeepsLatest: Law = (run) => {
     place: placeOf('receive'),
   };
 };
+
+/**
+ * The index of the newest text that each node has shown. A law gets only the present views, so this map remembers the
+ * earlier ones. Its key is the first request of a run.
+ */
+const newestShown = new WeakMap<ProtocolCall, Map<string, number>>();
+
+/** Without this law, the nodes could lose a correction after its teller has crashed, and agree on the old rumor. */
+const nobodyGoesBack: Law = (run) => {
+  const [first] = run.history;
+  if (!first) return undefined;
+  const { texts } = toldIn(run);
+  const newest = newestShown.get(first) ?? new Map<string, number>();
+  newestShown.set(first, newest);
+  for (const [name, view] of Object.entries(run.views)) {
+    if (typeof view !== 'string' || !texts.includes(view)) continue;
+    const before = newest.get(name) ?? 0;
+    // A correction may repeat an earlier text, so the search begins at the text that this node has shown.
+    const now = texts.indexOf(view, before);
+    if (now === -1) {
+      return {
+        diagnosis: 'goes-back',
+        headline: `${name} goes back to the old rumor`,
+        saw: `${name} shows ${quoted(view)}`,
+        expected: `${name} still shows ${quoted(texts[before])}`,
+        because: 'older news must not replace newer news',
+        place: placeOf('receive'),
+      };
+    }
+    newest.set(name, now);
+  }
+  return undefined;
+};
+
+/** Whether a chain of messages has led from the first request to this node. */
+const isReached = ({ history, mayKnow }: ProtocolRun, node: string): boolean =>
+  mayKnow(history[0]!, { node, input: undefined, invokedAt: 0, crashed: false, last: false });
 
 /**
  * Requires that all running nodes show the latest rumor that any of them knows. A rumor that only a crashed node knew
@@ -48,9 +103,11 @@ const allKnowLatest: Law = (run) => {
   };
   if (texts.some((text) => text === view))
     return { diagnosis: 'keeps-old', headline: `${name} is left with the old rumor`, ...facts };
-  return Object.hasOwn(run.views, teller)
-    ? { diagnosis: 'never-hears', headline: `${name} never hears the rumor`, ...facts, place: placeOf('tell') }
-    : { diagnosis: 'stops-halfway', headline: 'The rumor stops halfway', ...facts };
+  if (!Object.hasOwn(run.views, teller))
+    return { diagnosis: 'stops-halfway', headline: 'The rumor stops halfway', ...facts };
+  return isReached(run, name)
+    ? { diagnosis: 'never-keeps', headline: `${name} gets a message, but does not keep the rumor`, ...facts }
+    : { diagnosis: 'never-hears', headline: `${name} never hears the rumor`, ...facts, place: placeOf('tell') };
 };
 
 const secondTellerIn = (steps: readonly string[]): string | undefined => {
@@ -67,7 +124,7 @@ export const CLUSTERS: readonly Cluster[] = [
     file: 'rumor.ts',
     roles: {
       node: {
-        names: ['ann', 'ben', 'cleo'],
+        names: NAMES,
         operations: ['friday', 'sunday'].map((text) => ({ kind: 'spread', text })),
         openRequestsMax: Infinity,
         mayDie: 1,
@@ -75,7 +132,7 @@ export const CLUSTERS: readonly Cluster[] = [
     },
     faults: ['lose', 'duplicate'],
     always: [],
-    invariants: [tellerKeepsLatest],
+    invariants: [allHaveViews, tellerKeepsLatest, nobodyGoesBack],
     eventually: [allKnowLatest],
     refusalOf: secondTellerIn,
   },

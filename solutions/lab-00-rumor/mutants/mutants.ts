@@ -7,8 +7,23 @@ const TIMER = "host.setTimer('again', 1000);";
 const RETRY = `rumor);\n    ${TIMER}`;
 const GOSSIP = `heard;\n      ${TIMER}`;
 const IS_OLD = 'heard.version <= rumor.version';
+const NO_GOSSIP = edit(GOSSIP, 'heard;');
+/** Lets a node know whether it has started the rumor. */
+const IS_TELLER = [
+  ...edit('let rumor', 'let isTeller = false;\n  let rumor'),
+  ...edit('request({ text }) {', 'request({ text }) {\n      isTeller = true;'),
+];
 
 type Row = readonly [name: string, misconception: string, diagnosis: string, Mutant['edits']];
+
+/** The function that has the mistake, for the diagnoses that name one. */
+const FUNCTIONS: { readonly [diagnosis: string]: string } = {
+  'never-hears': 'tell',
+  'never-keeps': 'receive',
+  'stops-halfway': 'receive',
+  'goes-back': 'receive',
+  'keeps-old': 'receive',
+};
 
 const killedBy = (check: string, rows: readonly Row[]): readonly Mutant[] =>
   rows.map(([name, misconception, diagnosis, edits]) => ({
@@ -17,6 +32,7 @@ const killedBy = (check: string, rows: readonly Row[]): readonly Mutant[] =>
     diagnosis,
     edits,
     killedBy: check,
+    ...(FUNCTIONS[diagnosis] && { place: { file: 'rumor.ts', symbol: FUNCTIONS[diagnosis] } }),
   }));
 
 export const covers: readonly string[] = ['labs/lab-00-rumor'];
@@ -48,14 +64,40 @@ export const mutants: readonly Mutant[] = [
       'endless',
       [...edit(GOSSIP, 'heard;\n      tell();'), ...edit(IS_OLD, 'false')],
     ],
+    [
+      'only-timer',
+      'The timer is all that receive needs.',
+      'never-keeps',
+      edit('rumor = heard;', ''),
+    ],
+    [
+      'shows-nothing',
+      'The checks can read the variables of a node.',
+      'no-view',
+      edit('view: () => rumor.text,', ''),
+    ],
   ]),
   ...killedBy('00.2', [
-    ['keeps-it', 'The teller will reach everybody.', 'stops-halfway', edit(GOSSIP, 'heard;')],
+    ['keeps-it', 'The teller will reach everybody.', 'stops-halfway', NO_GOSSIP],
     [
       'forwards-once',
       'What is passed on needs no retry.',
       'stops-halfway',
       edit(GOSSIP, 'heard;\n      for (const other of others) host.send(other, rumor);'),
+    ],
+    [
+      'pulls-from-teller',
+      'Only the teller has to answer a node that asks for news.',
+      'stops-halfway',
+      [
+        ...IS_TELLER,
+        ...edit('host.send(other, rumor)', 'host.send(other, null)'),
+        ...edit('return {', 'tell();\n  return {'),
+        ...edit(
+          '(_from, heard) {',
+          '(from, heard) {\n      if (!heard && isTeller) host.send(from, rumor);\n      if (!heard) return;',
+        ),
+      ],
     ],
   ]),
   ...killedBy('00.3', [
@@ -65,6 +107,12 @@ export const mutants: readonly Mutant[] = [
       'A node that knows a rumor needs no other.',
       'keeps-old',
       edit(IS_OLD, 'rumor.version > 0'),
+    ],
+    [
+      'guards-teller',
+      'Only the teller must be kept from old news.',
+      'goes-back',
+      [...IS_TELLER, ...edit(IS_OLD, 'isTeller')],
     ],
   ]),
 ];

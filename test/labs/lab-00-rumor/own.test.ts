@@ -28,6 +28,14 @@ it('finds no fault in the reference, in 200 random plays', () => {
   }
 });
 
+it.each([
+  'ask ann spread friday, drop ann, calm ann',
+  'ask ann spread friday, calm, ask ann spread sunday, drop ann, calm ann',
+])('lets a rumor die with its teller: %s', (line) => {
+  const [schedule] = own.read(line).inputs;
+  expect(own.check.judge(schedule, own.check.observe(reference, schedule))).toBeUndefined();
+});
+
 it('offers no restart, and refuses a second teller, because the laws cover neither', () => {
   expect([verbs.includes('stop'), verbs.includes('restart')]).toEqual([true, false]);
   expect(own.read('ask ben spread friday, ask ben spread sunday')).toHaveProperty('inputs');

@@ -30,9 +30,29 @@ it('begins with a lost message, and gives no check away', async () => {
   expect(verdicts).not.toContain('pass');
 });
 
+describe('gives no check for a run in which nothing happens', () => {
+  const timer = "host.setTimer('again', 1000);";
+
+  it.each([
+    ['only the timer in receive', edit('rumor = heard;', timer)],
+    ['no message', edit('host.send(other, rumor);', timer)],
+    ['no view', [...fixesWith(1_000), ...edit('view: () => rumor.text,', '')]],
+  ])('%s', async (_, edits) => {
+    expect(await verdictsOf(edits)).not.toContain('pass');
+  });
+
+  it('no version, in a node that sends only from a timer', async () => {
+    const edits = [
+      ...fixesWith(1_000).slice(0, 1),
+      ...edit('+ 1 };\n      tell();', `+ 1 };\n${timer}`),
+    ];
+    expect((await verdictsOf(edits))[2]).toBe('ben goes back to the old rumor');
+  });
+});
+
 describe.each([1, 1_000, 5_000])('with timers of %i ms', (delayMs) => {
   it.each([
-    [1, ['pass', 'The rumor stops halfway', 'ben is left with the old rumor']],
+    [1, ['pass', 'The rumor stops halfway', 'ben goes back to the old rumor']],
     [2, ['pass', 'pass', 'The correction is gone']],
     [3, ['pass', 'pass', 'pass']],
   ])('after line %i', async (lines, verdicts) => {
