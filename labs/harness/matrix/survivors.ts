@@ -54,7 +54,7 @@ const firstFailure = async (
   return undefined;
 };
 
-/** Code that loops costs one time limit. The runner then starts a new child, with the full limit for the next change. */
+/** Code that loops costs one time limit. The next change then gets a new child, and the full limit. */
 const gradeChange = async (
   target: Target,
   terms: MutationTerms,
