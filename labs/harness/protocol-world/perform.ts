@@ -18,8 +18,8 @@ const LAST_HOPS = 10;
 /** How long a round waits for a node that asks some of its peers only after a timeout. */
 const TIMEOUT_MS_MAX = 4_000;
 const ROUNDS_MAX = 4;
-/** How often a timer can run out during a long wait. That is as often as the shortest timer does in 50 s. */
-const LONG_WAIT_TICKS = 1_000;
+/** During a long wait, timers run out only at this interval. */
+const LATE_TIMERS_MS = 10_000;
 
 export const between = (messages: readonly Message[], from: string, to: string): Message[] =>
   messages.filter((message) => message.from === from && message.to === to);
@@ -81,18 +81,15 @@ const release = (world: World): void => {
   }
 };
 
-/**
- * Lets a long time pass in `LONG_WAIT_TICKS` equal parts. A timer may be late, so it runs out only at the end of a
- * part, and an hour costs no more than a minute.
- */
-const waitLong = (world: World, seconds: number): void => {
+/** Lets a long time pass with late timers, so that three hours cost as much as a minute with the shortest timers. */
+const waitLong = (world: World, ms: number): void => {
   const { nodes } = world;
-  const startMs = nodes.nowMs;
-  for (let tick = 1; tick <= LONG_WAIT_TICKS; tick++) {
-    const endMs = startMs + Math.round((seconds * 1_000 * tick) / LONG_WAIT_TICKS);
+  const untilMs = nodes.nowMs + ms;
+  while (nodes.nowMs < untilMs) {
+    const nextMs = Math.min(nodes.nowMs + LATE_TIMERS_MS, untilMs);
     for (const { timers } of nodes.members)
-      for (const [name, dueMs] of timers) if (dueMs < endMs) timers.set(name, endMs);
-    world.perform({ verb: 'wait', ms: endMs - nodes.nowMs });
+      for (const [name, dueMs] of timers) if (dueMs < nextMs) timers.set(name, nextMs);
+    world.perform({ verb: 'wait', ms: nextMs - nodes.nowMs });
   }
 };
 
@@ -156,9 +153,10 @@ export const perform = (world: World, cluster: Cluster, step: string): string | 
       const json = JSON.stringify(readOperation(operationsOf(cluster, node), rest));
       return world.perform({ verb, node, json });
     }
-    case 'wait':
-      if (longWaitSecondsOf(step)) return void waitLong(world, Number(node));
-      return world.perform({ verb, ms: Math.round(Number(node) * 1_000) });
+    case 'wait': {
+      const ms = Math.round(Number(node) * 1_000);
+      return longWaitSecondsOf(step) ? void waitLong(world, ms) : world.perform({ verb, ms });
+    }
     case 'stop':
     case 'restart':
       return world.perform({ verb, node });

@@ -7,6 +7,7 @@
  *
  * Steps name nodes and never a type of message, so one schedule fits every design. `perform.ts` has their effects.
  */
+import { sum } from '#reference/layers/shared/sum.ts';
 import { contentOf, whyTooLong, wordsIn } from '../world/schedules-file.ts';
 import { namesIn, operationsOf, takes, type Cluster } from './cluster.ts';
 import { operationText, readOperation } from './operations.ts';
@@ -20,7 +21,7 @@ export interface Schedule {
 }
 
 /** Within these limits, a run fits into the time and the memory of one input. */
-const [STEPS_MAX, SECONDS_MAX] = [600, 60];
+const [STEPS_MAX, SECONDS_MAX, LONG_SECONDS_MAX] = [600, 60, 10_800];
 
 /** The seconds of a wait that is longer than `SECONDS_MAX`, in which timers are late. Undefined for any other step. */
 export const longWaitSecondsOf = (step: string): number | undefined => {
@@ -48,13 +49,15 @@ export const unrolled = (steps: readonly string[]): string[] =>
   });
 
 export const whyTooLongToPlay = (written: readonly string[]): string | undefined => {
-  const count = written
-    .map(parseRepeat)
-    .reduce((sum, repeat) => sum + (repeat ? repeat.count * repeat.steps.length : 1), 0);
+  const count = sum(
+    written.map(parseRepeat).map((repeat) => (repeat ? repeat.count * repeat.steps.length : 1)),
+  );
   if (count > STEPS_MAX) return `it has ${count} steps; ${STEPS_MAX} are the most`;
   const steps = unrolled(written);
+  const longSeconds = sum(steps.map((step) => longWaitSecondsOf(step) ?? 0));
+  if (longSeconds > LONG_SECONDS_MAX)
+    return `its long waits take ${longSeconds} s; ${LONG_SECONDS_MAX} s are the most`;
   const short = steps.filter((step) => longWaitSecondsOf(step) === undefined);
-  if (steps.length - short.length > 1) return `only one wait may be longer than ${SECONDS_MAX} s`;
   return whyTooLong(short, STEPS_MAX, SECONDS_MAX);
 };
 
@@ -69,7 +72,7 @@ const FORMS: { readonly [verb: string]: RegExp } = {
   drop: /^ NODE$/,
   twice: /^ NODE NODE(?: [1-9]\d*)?$/,
   copy: /^ NODE NODE(?: [1-9]\d*| all)?$/,
-  wait: /^ \d{1,6}(?:\.\d{1,3})?$/,
+  wait: /^ \d+(?:\.\d{1,3})?$/,
   skew: /^ NODE \d{1,6}$/,
   stop: /^ NODE$/,
   restart: /^ NODE$/,

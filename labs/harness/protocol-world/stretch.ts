@@ -16,8 +16,6 @@ export interface Story {
   readonly after: string;
 }
 
-const [WAIT, LONG_WAIT] = ['wait 50', 'wait 3600'];
-
 /** Words that every object has already, that look like other values, or that begin like `constructor`. */
 const AWKWARD_NAMES = ['constructor', 'length', 'undefined', 'null', 'con'];
 /** A falsy number, a negative one, and one of which three overflow 32 bits. */
@@ -37,12 +35,19 @@ export const atEachPoint = ({ before, during, after }: Story, inserted: string):
   );
 
 /**
- * At each point, 50 s pass before the rest arrives. In a second scene an hour passes, and all that the `cutOff` nodes
- * send or should receive in that time is lost.
+ * At each point, 50 s pass before the rest arrives. In a further scene three hours pass at the last point, which is more
+ * than a thousand retries. All that the `cutOff` nodes send or should receive in that time is lost.
  */
 export const withLongWaits = (story: Story, cutOff: readonly string[]): Scene[] => [
-  ...atEachPoint(story, WAIT),
-  ...atEachPoint(story, joined(LONG_WAIT, ...cutOff.map((node) => `drop ${node}`), 'wait 2')),
+  ...atEachPoint(story, 'wait 50'),
+  joined(
+    story.before,
+    story.during,
+    'wait 10800',
+    ...cutOff.map((node) => `drop ${node}`),
+    'wait 2',
+    story.after,
+  ),
 ];
 
 /**
@@ -53,7 +58,7 @@ export const withLongWaits = (story: Story, cutOff: readonly string[]): Scene[] 
  */
 export const withLongHistory = ({ before, during, after }: Story, times = 100): Scene[] => [
   joined(before, repeated(times, wordsIn(during)), after),
-  joined(before, LONG_WAIT, during, after),
+  joined(before, 'wait 3600', during, after),
 ];
 
 /** One scene for each point and each of these nodes, in which that node restarts there. */

@@ -34,10 +34,9 @@ const withManyPayments = (story: Story): Scene[] => withLongHistory(story, 50);
 
 export const LONG_AT_MOST_ONCE: readonly Scene[] = [
   ...bothWays(withLongWaits(PAYMENT, SHARDS)),
-  // The hill has voted yes for a payment that cannot commit.
-  ...bothWays(
-    withLongWaits({ during: `${DOOMED}, round c1 valley`, after: 'calm' }, SHARDS).slice(1),
-  ),
+  // The hill has voted yes, and c1 lacks the vote of the valley, which is a no.
+  ...bothWays(withLongWaits({ before: DOOMED, during: 'drop valley', after: 'calm' }, SHARDS)),
+  ...withLongWaits({ before: DECIDED, during: 'drop c1', after: 'calm' }, SHARDS),
   ...withManyPayments({
     before: PAID,
     during: thereAndBack('ben', 'eli', 'release'),
@@ -87,7 +86,13 @@ export const LONG_OVERLAP: readonly Scene[] = [
 /** The same payment is made twice. */
 const TWICE = `${PAY}, ${ONE_BY_ONE}, release, ${PAY}, ${ONE_BY_ONE}, release`;
 
+/** c1 is down for a long time, after its decision or before it. */
+const ORPHANED = [HILL_IN_DOUBT, IN_DOUBT].flatMap((before) =>
+  withLongWaits({ before, during: 'stop c1', after: 'calm' }, SHARDS),
+);
+
 export const LONG_CRASHES: readonly Scene[] = [
+  ...ORPHANED,
   ...bothWays([
     ...withRestarts({ ...PAYMENT, after: `release, ${ALL_AGAIN}, calm` }, NODES),
     withRestartsThroughout(`${TWICE}, ${ALL_AGAIN}`, SHARDS) + ', calm',
@@ -97,10 +102,6 @@ export const LONG_CRASHES: readonly Scene[] = [
       during: thereAndBack('ben', 'ann', 'release'),
       after: `${restart('c1')}, calm`,
     }),
-    // c1 is down for a long time, after its decision or before it.
-    ...[HILL_IN_DOUBT, IN_DOUBT].flatMap((before) =>
-      withLongWaits({ before, during: 'stop c1', after: 'calm' }, SHARDS),
-    ),
   ]),
   ...withManyPayments({
     before: PAID,
@@ -109,9 +110,9 @@ export const LONG_CRASHES: readonly Scene[] = [
   }),
 ];
 
-export const LONG_RECOVERY: readonly Scene[] = bothWays([
-  ...withRestarts({ ...PAYMENT, after: `drop c1, calm, ${alone('c1 pay dora ann 3')}` }, NODES),
-  ...[HILL_IN_DOUBT, IN_DOUBT].flatMap((before) =>
-    withLongWaits({ before, during: 'stop c1', after: 'calm' }, SHARDS),
+export const LONG_RECOVERY: readonly Scene[] = [
+  ...ORPHANED,
+  ...bothWays(
+    withRestarts({ ...PAYMENT, after: `drop c1, calm, ${alone('c1 pay dora ann 3')}` }, NODES),
   ),
-]);
+];

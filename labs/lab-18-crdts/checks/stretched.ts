@@ -28,11 +28,7 @@ export const LONG_COUNTS = ofCounter([
     after: `${calmAfter(100)}, ${ALL_AGAIN}, calm`,
   }),
   // The first update arrives after all others.
-  ...withLongHistory({
-    before: 'ask ann add 5',
-    during: 'ask ann add 1, pass ann ben 2',
-    after: calmAfter(101),
-  }).slice(0, 1),
+  `ask ann add 5, repeat 100 (ask ann add 1; pass ann ben 2), ${calmAfter(101)}`,
   ...withAwkwardValues(
     'ask ann add 5, ask ann add 5, ask ann add 5, ask ben add 5, ask ann read, calm',
     '5',
@@ -66,19 +62,9 @@ export const LONG_ADDS: readonly Scene[] = [
     'milk',
   ),
   // An add wins over a concurrent remove, however much later that is made.
-  ...withLongWaits(
-    {
-      before: 'ask ann add milk, calm',
-      during: 'ask ann add milk',
-      after: 'ask ben remove milk, calm',
-    },
-    [],
-  ).slice(0, 1),
-  ...withLongHistory({
-    before: 'ask ann add milk',
-    during: 'ask ann add eggs, ask ann remove eggs',
-    after: `ask ann add tea, ask ann read, ${calmAfter(202)}`,
-  }),
+  'ask ann add milk, calm, ask ann add milk, wait 600, ask ben remove milk, calm',
+  // The hundredth tag is as new as the first.
+  'ask ann add milk, repeat 100 (ask ann add eggs; ask ann remove eggs), ask ann add tea, ask ann read',
 ];
 
 /** `undo` takes the update `first` back, and `other` is a third update. */
@@ -112,9 +98,6 @@ const faultsFor = (first: string, undo: string, other: string): readonly Scene[]
 
 export const LONG_FAULTS: readonly Scene[] = [
   ...faultsFor('add milk', 'remove milk', 'add eggs'),
-  ...withAwkwardValues(
-    `ask ann add eggs, ${restart('ann')}, ask ann remove milk, ask ann add milk, drop ann, calm`,
-    'milk',
-  ).slice(0, 1),
+  `ask ann add eggs, ${restart('ann')}, ask ann remove constructor, ask ann add constructor, drop ann, calm`,
   ...ofCounter(faultsFor('add 5', 'add -5', 'add 1')),
 ];
