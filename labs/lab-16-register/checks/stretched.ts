@@ -17,6 +17,12 @@ import { among, BEGUN, inTurn, OVERLAP, reads, WRITTEN } from './scenes.ts';
 
 const THREE = ['s1', 's2', 's3'];
 
+/** The clocks of the clients, or those of the replicas, are a minute ahead. */
+export const LONG_LAST_WRITE: readonly Scene[] = [['ann', 'cleo'], THREE].map(
+  (ahead) =>
+    `${ahead.map((node) => `skew ${node} 60`).join(', ')}, ${inTurn('ann write 5', 'ben write 7')}, calm`,
+);
+
 /** s1 has missed two finished writes. */
 const S1_BEHIND = `${among('ben write 3', 's2 s3')}, ${among('ben write 4', 's2 s3')}`;
 const TWO_BEHIND = `5 replicas: ${among('ben write 4', 's3 s4 s5')}`;
@@ -67,6 +73,16 @@ export const LONG_OVERLAP: readonly Scene[] = [
   ...withAwkwardValues(
     `${among('ben write 7', 's1 s2 s3')}, ${BEGUN}, pass ann s1, ${reads('s1 s2', 's2 s3')}, calm`,
     '5',
+  ),
+  // A client knows that one of two tied writes is on a majority. That says nothing about the other.
+  ...[
+    ['ann', 'ben'],
+    ['ben', 'ann'],
+  ].flatMap(([fast, slow]) =>
+    [fast, 'cleo'].map(
+      (reader) =>
+        `ask ${slow} write 7, round ${slow} s1 s2, ${among(`${fast} write 5`, 's1 s2 s3')}, ${reads('s1 s2')}, round ${slow} s1, ${among(`${reader} read`, 's1 s2')}, ${among(`${reader === fast ? 'cleo' : fast} read`, 's2 s3')}`,
+    ),
   ),
 ];
 

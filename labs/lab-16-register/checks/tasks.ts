@@ -6,7 +6,13 @@ import type { Figure } from '#checkpoint';
 import type { Task } from '#labs/harness/protocol-world/checks.ts';
 import type { Costs } from '#labs/harness/protocol-world/run.ts';
 import { CRASHES, inTurn, LAST_WRITE, OLD_NEWS, OVERLAP, QUORUMS } from './scenes.ts';
-import { LONG_CRASHES, LONG_OLD_NEWS, LONG_OVERLAP, LONG_QUORUMS } from './stretched.ts';
+import {
+  LONG_CRASHES,
+  LONG_LAST_WRITE,
+  LONG_OLD_NEWS,
+  LONG_OVERLAP,
+  LONG_QUORUMS,
+} from './stretched.ts';
 
 const READS = ['ann read', 'ben read', 'cleo read'];
 const WORKLOAD = inTurn('ann write 5', ...READS, 'ben write 7', ...READS);
@@ -33,6 +39,7 @@ export const TASKS: readonly Task[] = [
     law: 'A read finds the last write, whatever the clocks say',
     points: 16,
     scenes: LAST_WRITE,
+    stretched: LONG_LAST_WRITE,
   },
   {
     id: '16.2',

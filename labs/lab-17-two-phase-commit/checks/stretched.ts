@@ -18,6 +18,17 @@ import { alone, bothWays, DECIDED, DOOMED, IN_DOUBT, NODES, PAID, PAY } from './
 /** The messages of a payment arrive one by one, until only the hill lacks the decision. */
 const ONE_BY_ONE = 'pass c1 valley, pass valley c1, pass c1 hill, pass hill c1, round c1 valley';
 const PAYMENT: Story = { before: PAY, during: ONE_BY_ONE, after: 'calm' };
+const WITHIN_A_SHARD: Story = {
+  before: 'ask c1 pay ann ben 4',
+  during: 'pass c1 valley, pass valley c1',
+  after: 'calm',
+};
+/** A payment begins while the hill's acknowledgement of the last one is on its way. */
+const SECOND_PAYMENT: Story = {
+  before: `${DECIDED}, round c1 valley, pass c1 hill, ask c1 pay ben eli 3`,
+  during: 'round c1 valley, pass c1 hill, pass hill c1, pass hill c1',
+  after: 'drop c1, calm',
+};
 const HILL_IN_DOUBT = `${DECIDED}, round c1 valley, drop hill`;
 
 /** Every message that a shard has ever got arrives again. */
@@ -36,6 +47,7 @@ export const LONG_AT_MOST_ONCE: readonly Scene[] = [
   ...bothWays(withLongWaits(PAYMENT, SHARDS)),
   // The hill has voted yes, and c1 lacks the vote of the valley, which is a no.
   ...bothWays(withLongWaits({ before: DOOMED, during: 'drop valley', after: 'calm' }, SHARDS)),
+  ...withLongWaits({ ...WITHIN_A_SHARD, during: 'pass c1 valley' }, SHARDS),
   ...withLongWaits({ before: DECIDED, during: 'drop c1', after: 'calm' }, SHARDS),
   ...withManyPayments({
     before: PAID,
@@ -57,10 +69,7 @@ export const LONG_OVERLAP: readonly Scene[] = [
   ...bothWays([
     // A read comes at each point of a payment, also of one within a shard.
     ...atEachPoint(PAYMENT, READS),
-    ...atEachPoint(
-      { before: 'ask c1 pay ann ben 4', during: 'pass c1 valley, pass valley c1', after: 'calm' },
-      'ask valley read ann, ask valley read ben',
-    ),
+    ...atEachPoint(WITHIN_A_SHARD, 'ask valley read ann, ask valley read ben'),
     // A lock holds however long the decision takes, against reads and against payments that wait.
     ...withLongWaits(
       { before: HILL_IN_DOUBT, during: 'ask hill read dora', after: `${READS}, calm` },
@@ -91,12 +100,18 @@ const ORPHANED = [HILL_IN_DOUBT, IN_DOUBT].flatMap((before) =>
   withLongWaits({ before, during: 'stop c1', after: 'calm' }, SHARDS),
 );
 
+const RESTARTS = [
+  ...withRestarts(WITHIN_A_SHARD, ['valley', 'c1']),
+  ...bothWays(withRestarts(SECOND_PAYMENT, ['c1'])),
+];
+
 export const LONG_CRASHES: readonly Scene[] = [
   ...ORPHANED,
+  ...RESTARTS,
   ...bothWays([
     ...withRestarts({ ...PAYMENT, after: `release, ${ALL_AGAIN}, calm` }, NODES),
-    withRestartsThroughout(`${TWICE}, ${ALL_AGAIN}`, SHARDS) + ', calm',
-    withRestartsThroughout(`${DOOMED}, ${ONE_BY_ONE}, release, ${ALL_AGAIN}`, SHARDS) + ', calm',
+    `${withRestartsThroughout(`${TWICE}, ${ALL_AGAIN}`, SHARDS)}, calm`,
+    `${withRestartsThroughout(`${DOOMED}, ${ONE_BY_ONE}, release, ${ALL_AGAIN}`, SHARDS)}, calm`,
     ...withManyPayments({
       before: `${DECIDED}, round c1 valley, stop hill`,
       during: thereAndBack('ben', 'ann', 'release'),
@@ -112,6 +127,7 @@ export const LONG_CRASHES: readonly Scene[] = [
 
 export const LONG_RECOVERY: readonly Scene[] = [
   ...ORPHANED,
+  ...RESTARTS,
   ...bothWays(
     withRestarts({ ...PAYMENT, after: `drop c1, calm, ${alone('c1 pay dora ann 3')}` }, NODES),
   ),

@@ -27,6 +27,8 @@ export const LONG_COUNTS = ofCounter([
     during: 'ask ann add 1, release',
     after: `${calmAfter(100)}, ${ALL_AGAIN}, calm`,
   }),
+  // Equal sums can come from different updates.
+  'ask ann add 5, ask ben add 5, ask cleo add 5, calm',
   // The first update arrives after all others.
   `ask ann add 5, repeat 100 (ask ann add 1; pass ann ben 2), ${calmAfter(101)}`,
   ...withAwkwardValues(
@@ -48,6 +50,8 @@ export const LONG_REMOVES: readonly Scene[] = [
     during: 'ask ben add eggs, ask ben remove eggs',
     after: `${ALL_AGAIN}, ${calmAfter(201)}`,
   }),
+  // The first tag can still be removed after the tenth, which begins like it.
+  'ask ann add milk, calm, repeat 12 (ask ann add eggs), ask ann remove eggs, ask ann remove milk, calm',
   // All replicas know of the remove by the time that the add arrives again.
   ...withLongHistory({
     before: 'ask ann add milk, calm, ask ben remove milk, calm',
@@ -78,6 +82,8 @@ const faultsFor = (first: string, undo: string, other: string): readonly Scene[]
     during: `ask ann ${other}`,
     after: `drop ann, ${restart('ann')}, ${calmAfter(101)}`,
   }),
+  // ben gets all updates but the first, whether he is sent them or asks for them.
+  `ask ann ${first}, repeat 100 (ask ann ${other}), wait 2, pass ben ann, lose ann ben, round ann ben, ${calmAfter(101)}`,
   // A message that was made for ben as he was before his crash arrives after it.
   ...withRestarts(
     {
@@ -88,8 +94,8 @@ const faultsFor = (first: string, undo: string, other: string): readonly Scene[]
     ['ann', 'ben'],
   ),
   // An update can leave the answer of a read as it was, and must be stored all the same.
+  `ask ann ${first}, calm, ask ann ${first}, ${restart('ann')}, drop ann, ask ben ${undo}, calm`,
   ...[
-    `ask ann ${first}, calm, ask ann ${first}, ask ben ${undo}`,
     `ask ann ${first}, calm, ask ben ${first}, calm, calm, ask ann ${undo}`,
     `ask ann ${first}, ask ann ${undo}, calm, ask ann ${first}, ask ann ${other}`,
     `ask ann ${first}, ask ben ${first}, calm, ask ann ${undo}, ask ben ${undo}, calm, ${ALL_AGAIN}`,
