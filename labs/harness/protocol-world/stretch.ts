@@ -13,7 +13,7 @@ export interface Story {
   readonly before?: string;
   readonly during: string;
   /** The steps that show whether harm was done. */
-  readonly after: string;
+  readonly after?: string;
 }
 
 /** Words that every object has already, that look like other values, or that begin like `constructor`. */
@@ -38,7 +38,7 @@ export const atEachPoint = ({ before, during, after }: Story, inserted: string):
  * At each point, 50 s pass before the rest arrives. In a further scene three hours pass at the last point, which is more
  * than a thousand retries. All that the `cutOff` nodes send or should receive in that time is lost.
  */
-export const withLongWaits = (story: Story, cutOff: readonly string[]): Scene[] => [
+export const withLongWaits = (story: Story, cutOff: readonly string[] = []): Scene[] => [
   ...atEachPoint(story, 'wait 50'),
   joined(
     story.before,

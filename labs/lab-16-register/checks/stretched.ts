@@ -27,49 +27,29 @@ export const LONG_LAST_WRITE: readonly Scene[] = [['ann', 'cleo'], THREE].map(
 const S1_BEHIND = `${among('ben write 3', 's2 s3')}, ${among('ben write 4', 's2 s3')}`;
 const TWO_BEHIND = `5 replicas: ${among('ben write 4', 's3 s4 s5')}`;
 
-/** ann hears from a minority only. She must neither answer nor go on to her next round. */
+/** ann hears from a minority only, and must not answer. No retry gets a reply, because 16.4 is about such replies. */
 const MINORITIES: readonly Story[] = [
-  { before: S1_BEHIND, during: 'ask ann read, round ann s1', after: 'exchange ann s1, calm' },
-  { before: S1_BEHIND, during: 'ask ann write 5, round ann s1', after: 'exchange ann s1 s2, calm' },
-  {
-    before: 'ask ann write 5',
-    during: 'round ann s1 s2, round ann s1',
-    after: `exchange ann s1, ${reads('s2 s3')}, calm`,
-  },
-  {
-    before: `${TWO_BEHIND}, ask ann read`,
-    during: 'round ann s1 s2',
-    after: 'exchange ann s1 s2, calm',
-  },
+  { before: S1_BEHIND, during: 'ask ann read, round ann s1' },
+  { before: 'ask ann write 5', during: 'round ann s1 s2, round ann s1', after: reads('s2 s3') },
+  { before: `${TWO_BEHIND}, ask ann read`, during: 'round ann s1 s2' },
   {
     before: '5 replicas: ask ann write 5, round ann s1 s2 s3',
     during: 'round ann s1 s2',
-    after: `exchange ann s1 s2, ${reads('s3 s4 s5')}, calm`,
-  },
-  // Replicas that were silent during one operation still count in the next.
-  {
-    before: 'ask ann read',
-    during: 'round ann s1',
-    after: `exchange ann s1 s2, drop ann, ${S1_BEHIND}, ask ann read, exchange ann s1, calm`,
+    after: reads('s3 s4 s5'),
   },
 ];
 
-export const LONG_QUORUMS: readonly Scene[] = MINORITIES.flatMap((story) =>
-  withLongWaits(story, ['ann']),
-);
+export const LONG_QUORUMS: readonly Scene[] = MINORITIES.flatMap((story) => withLongWaits(story));
 
 /** Only s1 has ann's write, and ben has found it there. */
 const FOUND = `${BEGUN}, pass ann s1, stop ann, ask ben read`;
 
 export const LONG_OVERLAP: readonly Scene[] = [
-  ...withLongWaits(
-    {
-      before: FOUND,
-      during: 'round ben s1 s2, round ben s1',
-      after: `exchange ben s1, ${reads('s2 s3')}, calm`,
-    },
-    ['ben'],
-  ),
+  ...withLongWaits({
+    before: FOUND,
+    during: 'round ben s1 s2, round ben s1',
+    after: reads('s2 s3'),
+  }),
   ...withAwkwardValues(
     `${among('ben write 7', 's1 s2 s3')}, ${BEGUN}, pass ann s1, ${reads('s1 s2', 's2 s3')}, calm`,
     '5',
@@ -91,6 +71,29 @@ const ALL_REPLIES = 'copy s1 ben all, copy s2 ben all';
 const STALE_READ = `${inTurn('ann write 5')}, ask ben read, ${ALL_REPLIES}, release`;
 const UNFINISHED_WRITE = `ask ben write 5, round ben s1 s2, ${ALL_REPLIES}, ${reads('s1 s2')}, calm`;
 
+/** The replies that ann waits for arrive late. She must not have gone on to her next round without them. */
+const LATE_REPLIES: readonly Story[] = [
+  { before: `${S1_BEHIND}, ask ann read`, during: 'round ann s1', after: 'exchange ann s1, calm' },
+  { before: S1_BEHIND, during: 'ask ann write 5, round ann s1', after: 'exchange ann s1 s2, calm' },
+  {
+    before: `${TWO_BEHIND}, ask ann read`,
+    during: 'round ann s1 s2',
+    after: 'exchange ann s1 s2, calm',
+  },
+  // Replicas that were silent during one operation still count in the next.
+  {
+    before: 'ask ann read',
+    during: 'round ann s1',
+    after: `exchange ann s1 s2, drop ann, ${S1_BEHIND}, ask ann read, exchange ann s1, calm`,
+  },
+  // A write that began again after a timeout would take effect twice.
+  {
+    before: `${BEGUN}, round ann s1, ${reads('s1 s2')}, ${among('ben write 7', 's1 s2 s3')}`,
+    during: 'drop ann',
+    after: `exchange ann s2 s3, ${reads('s2 s3')}, calm`,
+  },
+];
+
 export const LONG_OLD_NEWS: readonly Scene[] = [
   ...withLongHistory({ before: inTurn('ben read'), during: inTurn('ben read'), after: STALE_READ }),
   ...withLongHistory({
@@ -98,15 +101,7 @@ export const LONG_OLD_NEWS: readonly Scene[] = [
     during: inTurn('ben write 7'),
     after: `${THREE.map((name) => `copy ann ${name} all`).join(', ')}, ${reads('s1 s2')}, ${UNFINISHED_WRITE}`,
   }),
-  // A write that began again after a timeout would take effect twice.
-  ...withLongWaits(
-    {
-      before: `${BEGUN}, round ann s1, ${reads('s1 s2')}, ${among('ben write 7', 's1 s2 s3')}`,
-      during: 'drop ann',
-      after: `exchange ann s2 s3, ${reads('s2 s3')}, calm`,
-    },
-    ['ann'],
-  ),
+  ...LATE_REPLIES.flatMap((story) => withLongWaits(story, ['ann'])),
 ];
 
 /** s2 misses the 7, and then gets a newer write of the value that it has. s3 has only the 7. */

@@ -13,7 +13,7 @@ import {
   type Story,
 } from '#labs/harness/protocol-world/stretch.ts';
 import { SHARDS } from './clusters.ts';
-import { alone, bothWays, DECIDED, DOOMED, IN_DOUBT, NODES, PAID, PAY } from './stories.ts';
+import { alone, bothWays, DECIDED, DOOMED, IN_DOUBT, NODES, PAID, PAY, times } from './stories.ts';
 
 /** The messages of a payment arrive one by one, until only the hill lacks the decision. */
 const ONE_BY_ONE = 'pass c1 valley, pass valley c1, pass c1 hill, pass hill c1, round c1 valley';
@@ -45,9 +45,6 @@ const withManyPayments = (story: Story): Scene[] => withLongHistory(story, 50);
 
 export const LONG_AT_MOST_ONCE: readonly Scene[] = [
   ...bothWays(withLongWaits(PAYMENT, SHARDS)),
-  // The hill has voted yes, and c1 lacks the vote of the valley, which is a no.
-  ...bothWays(withLongWaits({ before: DOOMED, during: 'drop valley', after: 'calm' }, SHARDS)),
-  ...withLongWaits({ ...WITHIN_A_SHARD, during: 'pass c1 valley' }, SHARDS),
   ...withLongWaits({ before: DECIDED, during: 'drop c1', after: 'calm' }, SHARDS),
   ...withManyPayments({
     before: PAID,
@@ -66,10 +63,16 @@ export const LONG_AT_MOST_ONCE: readonly Scene[] = [
 const READS = 'ask valley read ann, ask hill read dora';
 
 export const LONG_OVERLAP: readonly Scene[] = [
+  // The hill has voted yes, and c1 lacks the vote of the valley, which is a no.
+  ...bothWays(withLongWaits({ before: DOOMED, during: 'drop valley', after: 'calm' }, SHARDS)),
+  ...withLongWaits({ ...WITHIN_A_SHARD, during: 'pass c1 valley' }, SHARDS),
   ...bothWays([
     // A read comes at each point of a payment, also of one within a shard.
     ...atEachPoint(PAYMENT, READS),
-    ...atEachPoint(WITHIN_A_SHARD, 'ask valley read ann, ask valley read ben'),
+    ...atEachPoint(WITHIN_A_SHARD, 'ask valley read ann'),
+    // A shard with three open reads gets no last read, which could wake a read that it has forgotten.
+    ...atEachPoint(WITHIN_A_SHARD, times(3, 'ask valley read ben')),
+    ...atEachPoint(PAYMENT, times(3, 'ask hill read dora')),
     // A lock holds however long the decision takes, against reads and against payments that wait.
     ...withLongWaits(
       { before: HILL_IN_DOUBT, during: 'ask hill read dora', after: `${READS}, calm` },

@@ -71,8 +71,8 @@ export const LONG_ADDS: readonly Scene[] = [
   'ask ann add milk, repeat 100 (ask ann add eggs; ask ann remove eggs), ask ann add tea, ask ann read',
 ];
 
-/** `undo` takes the update `first` back, and `other` is a third update. */
-const faultsFor = (first: string, undo: string, other: string): readonly Scene[] => [
+/** `undo` takes the update `first` back, and `other` and `last` are two further updates. */
+const faultsFor = (first: string, undo: string, other: string, last: string): readonly Scene[] => [
   ...withLongWaits(
     { during: `ask ann ${first}, ${meet('ann', 'ben')}, ask ben ${undo}`, after: 'calm' },
     REPLICAS,
@@ -80,15 +80,15 @@ const faultsFor = (first: string, undo: string, other: string): readonly Scene[]
   ...withLongHistory({
     before: `ask ann ${first}, calm, ask ann ${undo}`,
     during: `ask ann ${other}`,
-    after: `drop ann, ${restart('ann')}, ${calmAfter(101)}`,
+    after: `ask ann ${last}, drop ann, ${restart('ann')}, ${calmAfter(102)}`,
   }),
-  // ben gets all updates but the first, whether he is sent them or asks for them.
-  `ask ann ${first}, repeat 100 (ask ann ${other}), wait 2, pass ben ann, lose ann ben, round ann ben, ${calmAfter(101)}`,
+  // ben gets only the later updates, whether he is sent them or asks for them.
+  `ask ann ${first}, repeat 100 (ask ann ${other}), ask ann ${last}, wait 2, pass ben ann, repeat 50 (lose ann ben), round ann ben, ${calmAfter(102)}`,
   // A message that was made for ben as he was before his crash arrives after it.
   ...withRestarts(
     {
-      before: `ask ann ${first}, ${meet('ann', 'ben')}, ask ann ${other}, wait 2`,
-      during: `round ben ann, ask ann ${undo}, wait 2, round ann ben, ask ben ${other}`,
+      before: `ask ann ${first}, wait 2, pass ben ann`,
+      during: `round ann ben, drop ben, ask ann ${other}, wait 2, round ann ben, ask ben ${undo}`,
       after: `round ann ben, ${ALL_AGAIN}, calm`,
     },
     ['ann', 'ben'],
@@ -103,7 +103,7 @@ const faultsFor = (first: string, undo: string, other: string): readonly Scene[]
 ];
 
 export const LONG_FAULTS: readonly Scene[] = [
-  ...faultsFor('add milk', 'remove milk', 'add eggs'),
+  ...faultsFor('add milk', 'remove milk', 'add eggs', 'add tea'),
   `ask ann add eggs, ${restart('ann')}, ask ann remove constructor, ask ann add constructor, drop ann, calm`,
-  ...ofCounter(faultsFor('add 5', 'add -5', 'add 1')),
+  ...ofCounter(faultsFor('add 5', 'add -5', 'add 1', 'add 2')),
 ];

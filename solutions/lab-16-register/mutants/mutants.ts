@@ -15,6 +15,21 @@ const NO_SLIP = { isSlip: false };
 /** A chapter's table of common mistakes has this one. */
 const LISTED = { listedAs: [] };
 
+/** The client goes on with the replies that it has, once this condition holds at a timeout. */
+const givesUpIf = (condition: string): Mutant['edits'] => [
+  ...edit('    round = { request', '    tries = 0;\n    round = { request'),
+  ...edit('let rounds = 0;', 'let [rounds, tries] = [0, 0];'),
+  ...edit(
+    'elapsed: send,',
+    `elapsed() {
+      if (!round || !(${condition})) return send();
+      const { next, replies } = round;
+      round = undefined;
+      next([...replies.values()]);
+    },`,
+  ),
+];
+
 const killedBy = slipsOf('not-linearizable');
 
 export const covers: readonly string[] = ['labs/lab-16-register', 'labs/harness/protocol-world'];
@@ -105,6 +120,11 @@ export const mutants: readonly Mutant[] = [
       edit('versions.reduce((a, b) => (isNewer(b, a) ? b : a))', 'versions[0]'),
       NO_SLIP,
     ],
+    [
+      'silent-is-dead',
+      'A replica that is silent for minutes is dead.',
+      givesUpIf('++tries > 600 && round.replies.size > 0'),
+    ],
   ]),
   ...killedBy('16.3', [
     ['no-write-back', 'R + W > N is enough.', edit(WRITE_BACK, 'answer(newest.value);'), LISTED],
@@ -159,6 +179,13 @@ export const mutants: readonly Mutant[] = [
       edit(IS_NEWER, 'if (message.version.count >= version.count) {'),
     ],
     ['last-arrival-wins', 'What arrives later is newer.', edit(IS_NEWER, '{')],
+    [
+      'repair-gives-up',
+      'A repair is not worth a long wait.',
+      givesUpIf(
+        "++tries > 20 && round.request.type === 'update' && !round.request.version.writer.startsWith(host.self)",
+      ),
+    ],
   ]),
   ...killedBy('16.4', [
     [
@@ -190,6 +217,7 @@ export const mutants: readonly Mutant[] = [
         ...edit('let rounds = 0;', 'let [rounds, again] = [0, () => {}];'),
       ],
     ],
+    ['ids-wrap', 'No reply is a hundred rounds late.', edit('${++rounds}', '${++rounds % 128}')],
   ]),
   ...killedBy('16.5', [
     [
@@ -231,6 +259,19 @@ export const mutants: readonly Mutant[] = [
       'ids-begin-again',
       'Old replies end with my crash.',
       edit('`${start}.${++rounds}`', 'String(++rounds)'),
+    ],
+    [
+      'stores-new-values-only',
+      'The same value needs no store.',
+      edit(
+        'version = message.version;\n        host.store(version);',
+        'if (version.value !== (version = message.version).value) host.store(version);',
+      ),
+    ],
+    [
+      'ids-run-together',
+      'Two numbers make a unique id.',
+      edit('`${start}.${++rounds}`', '`${start}${++rounds}`'),
     ],
   ]),
   ...killedBy('16.6', [

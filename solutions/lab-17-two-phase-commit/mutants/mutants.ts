@@ -78,6 +78,15 @@ export const mutants: readonly Mutant[] = [
       edit('balanceOf(to) + amount', 'CREDIT_LIMIT - amount + 1'),
       NO_SLIP,
     ],
+    [
+      'acknowledges-without-end',
+      'Every decision deserves an acknowledgement.',
+      edit(
+        'if (disk.ended.includes(id)) return;',
+        "if (disk.ended.includes(id)) return host.send(from, { type: 'ack', id });",
+      ),
+      { diagnosis: 'endless', ...NO_SLIP },
+    ],
   ]),
   ...killedBy('17.2', [
     [
@@ -141,6 +150,27 @@ export const mutants: readonly Mutant[] = [
       'logs-last-commit',
       'Only the last decision can be missing.',
       edit('log.committed.push(id);', 'log.committed = [id];'),
+    ],
+    [
+      'keeps-last-ended-ids',
+      'No copy is a hundred payments late.',
+      edit('disk.ended.push(id);', 'disk.ended = [...disk.ended, id].slice(-100);'),
+    ],
+    [
+      'keeps-last-commits',
+      'No shard inquires a hundred payments later.',
+      edit('log.committed.push(id);', 'log.committed = [...log.committed, id].slice(-100);'),
+    ],
+    [
+      'aborts-after-ten-minutes',
+      'A coordinator that is silent for ten minutes has aborted.',
+      [
+        ...edit(
+          INQUIRE,
+          `if ((inquiries[id] = (inquiries[id] ?? 0) + 1) > 600) end(id, 'abort');\nelse ${INQUIRE}`,
+        ),
+        ...edit(OPEN_DISK, `const inquiries = {};\n${OPEN_DISK}`),
+      ],
     ],
   ]),
   ...killedBy('17.3', [

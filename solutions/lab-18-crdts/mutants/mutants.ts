@@ -71,6 +71,11 @@ const inReplicas: readonly Mutant[] = [
       ],
       { diagnosis: 'waits', ...NO_SLIP },
     ],
+    [
+      'sums-in-32-bits',
+      'Whole numbers are integers.',
+      counter('sum + each.plus - each.minus', '(sum + each.plus - each.minus) | 0'),
+    ],
   ]),
   ...killedBy('18.2', [
     [
@@ -109,6 +114,22 @@ const inReplicas: readonly Mutant[] = [
       ),
       { diagnosis: 'malformed-answer', ...NO_SLIP },
     ],
+    [
+      'items-as-keys',
+      'An object is a set of words.',
+      set(
+        '[...new Set(liveTags().map((tag) => state.added[tag]!))]',
+        'liveTags().map((tag) => state.added[tag]).filter(function (item) { return !this[item] && (this[item] = true); }, {})',
+      ),
+    ],
+    [
+      'keeps-last-tombstones',
+      'No message is a hundred removes late.',
+      set(
+        `${MERGE_REMOVED};`,
+        `${MERGE_REMOVED};\nfor (const tag of state.removed.splice(0, state.removed.length - 100)) delete state.added[tag];`,
+      ),
+    ],
   ]),
   ...killedBy('18.3', [
     ['item-is-its-own-tag', 'A tombstone names the item.', set(NEW_TAG, 'item'), LISTED],
@@ -142,6 +163,11 @@ const inReplicas: readonly Mutant[] = [
         `if (kind === 'add') { if (${OBSERVED}.length === 0) state.added[${NEW_TAG}] = item; }`,
       ),
       LISTED,
+    ],
+    [
+      'short-random-tags',
+      'A thousand tags are enough.',
+      set(NEW_TAG, 'String(Math.floor(host.random() * 1_000))'),
     ],
   ]),
   ...killedBy('18.4', [
@@ -186,6 +212,14 @@ const inReplicas: readonly Mutant[] = [
         ...counter(storeThenAnswer('totals'), "gossip();\nhost.store(totals);\nanswer('ok');"),
       ],
       { diagnosis: 'diverges' },
+    ],
+    [
+      'stores-visible-changes',
+      'An add of what is there needs no store.',
+      set(
+        storeThenAnswer('state'),
+        `if (kind === 'remove' || ${OBSERVED}.length < 2) ${storeThenAnswer('state')}`,
+      ),
     ],
   ]),
 ];
