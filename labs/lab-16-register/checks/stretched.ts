@@ -29,8 +29,8 @@ const TWO_BEHIND = `5 replicas: ${among('ben write 4', 's3 s4 s5')}`;
 
 /** ann hears from a minority only, and must not answer. No retry gets a reply, because 16.4 is about such replies. */
 const MINORITIES: readonly Story[] = [
-  { before: S1_BEHIND, during: 'ask ann read, round ann s1' },
-  { before: 'ask ann write 5', during: 'round ann s1 s2, round ann s1', after: reads('s2 s3') },
+  { before: `${S1_BEHIND}, ask ann read`, during: 'round ann s1' },
+  { before: BEGUN, during: 'round ann s1', after: reads('s2 s3') },
   { before: `${TWO_BEHIND}, ask ann read`, during: 'round ann s1 s2' },
   {
     before: '5 replicas: ask ann write 5, round ann s1 s2 s3',
@@ -47,7 +47,12 @@ const FOUND = `${BEGUN}, pass ann s1, stop ann, ask ben read`;
 export const LONG_OVERLAP: readonly Scene[] = [
   ...withLongWaits({
     before: FOUND,
-    during: 'round ben s1 s2, round ben s1',
+    during: 'round ben s1 s2',
+    after: reads('s2 s3'),
+  }),
+  ...withLongWaits({
+    before: `${FOUND}, round ben s1 s2`,
+    during: 'round ben s1',
     after: reads('s2 s3'),
   }),
   ...withAwkwardValues(
@@ -73,7 +78,12 @@ const UNFINISHED_WRITE = `ask ben write 5, round ben s1 s2, ${ALL_REPLIES}, ${re
 
 /** The replies that ann waits for arrive late. She must not have gone on to her next round without them. */
 const LATE_REPLIES: readonly Story[] = [
-  { before: `${S1_BEHIND}, ask ann read`, during: 'round ann s1', after: 'exchange ann s1, calm' },
+  { before: S1_BEHIND, during: 'ask ann read, round ann s1', after: 'exchange ann s1, calm' },
+  {
+    before: 'ask ann write 5',
+    during: 'round ann s1 s2',
+    after: `exchange ann s1, ${reads('s2 s3')}, calm`,
+  },
   { before: S1_BEHIND, during: 'ask ann write 5, round ann s1', after: 'exchange ann s1 s2, calm' },
   {
     before: `${TWO_BEHIND}, ask ann read`,

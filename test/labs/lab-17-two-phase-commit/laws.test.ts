@@ -12,6 +12,7 @@ import * as solution from '#solutions/lab-17-two-phase-commit/commit.ts';
 import * as byHints from '#solutions/lab-17-two-phase-commit/wheats/by-hints/commit.ts';
 import * as escrow from '#solutions/lab-17-two-phase-commit/wheats/escrow/commit.ts';
 import * as inOrder from '#solutions/lab-17-two-phase-commit/wheats/in-order/commit.ts';
+import * as retriesAtOnce from '#solutions/lab-17-two-phase-commit/wheats/retries-at-once/commit.ts';
 
 const runOf = (line, code = {}) =>
   play(CLUSTERS[0], (role) => ({ ...solution, ...code })[role], scheduleIn(CLUSTERS, line));
@@ -29,6 +30,35 @@ it.each(Object.entries({ solution, byHints, escrow, inOrder }))(
     expect([ended.finding, isWaiting(ended)]).toEqual([undefined, false]);
   },
 );
+
+describe('a calm whose messages cause each other', () => {
+  const DEADLOCK = `${PAY}, ask c2 pay dora ann 3, pass c1 valley, pass c2 hill, calm`;
+
+  it('lets a timer end the retries, but only in a cluster that allows them', () => {
+    const { finding, costs } = runOf(DEADLOCK, retriesAtOnce);
+    expect([finding, costs.answerMs[0]]).toEqual([undefined, 2_000]);
+    const strict = { ...CLUSTERS[0], allowsImmediateRetries: false };
+    const run = play(strict, (role) => retriesAtOnce[role], scheduleIn(CLUSTERS, DEADLOCK));
+    expect(run.finding.diagnosis).toBe('endless');
+  });
+
+  it.each([1, 2])(
+    'fails if each message causes %i others for ever, although timers run',
+    (count) => {
+      const shard = (host) => {
+        const node = solution.shard(host);
+        const other = host.self === 'hill' ? 'valley' : 'hill';
+        host.send(other, 'echo');
+        const echo = () => Array.from({ length: count }, () => host.send(other, 'echo'));
+        return {
+          ...node,
+          receive: (from, message) => (from === other ? echo() : node.receive(from, message)),
+        };
+      };
+      expect(runOf(`${PAY}, calm`, { shard }).finding.diagnosis).toBe('endless');
+    },
+  );
+});
 
 describe('an abort', () => {
   it.each([`${PAY}, calm`, `stop hill, calm, ${PAY}, calm`, `${PAY}, calm, wait 1`])(

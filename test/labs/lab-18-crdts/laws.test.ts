@@ -39,6 +39,7 @@ const verdictOf = (line, answers) => {
 describe('a read of the counter', () => {
   const TWO = 'counter: ask ann add 5, ask ann add -3';
   const READS = `${TWO}, pass ann ben 2, ask ben read, ask ben read`;
+  const MANY = 'counter: repeat 100 (ask ann add 2; pass ann ben), ask ben read, ask ben read';
   const WRONG = 'A read is not the sum of the updates';
 
   it.each([
@@ -49,6 +50,9 @@ describe('a read of the counter', () => {
     [READS, [5, -3], WRONG],
     [`${TWO}, pass ann ben, ask ben read, stop ben, restart ben, ask ben read`, [5, 0], 'allowed'],
     [`${TWO}, calm`, [2, 5], WRONG],
+    [MANY, [0, 200], 'allowed'],
+    [MANY, [0, 201], WRONG],
+    [MANY, [200, 198], WRONG],
     [
       'counter: ask ann add 5, ask cleo add 5, pass ann ben, pass cleo ben, ask ben read, ask ben read',
       [5, 5],

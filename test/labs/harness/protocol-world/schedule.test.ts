@@ -14,6 +14,7 @@ describe('a line', () => {
     'ask ann write -5, pass ann s1 2, wait 0.25, calm s1',
     '5 replicas: stop s5',
     '3 replicas (seed 7): ask ben read, release',
+    'repeat 100 (ask ann read; release), wait 3600, copy s1 ann all, calm 70',
     'they start',
   ])('"%s" is read and written alike', (line) => {
     expect(lineOf(CLUSTERS, readLine(CLUSTERS, line))).toBe(line);
@@ -36,6 +37,12 @@ describe('a line', () => {
     ['constructor', 'is no step among'],
     ['6 replicas: release', 'is none of "3 replicas"'],
     ['wait 40, wait 40', '60 s are the most'],
+    ['repeat 61 (wait 1)', '60 s are the most'],
+    ['repeat 3 (wait 3601)', '10800 s are the most'],
+    ['repeat 301 (ask ann read; release)', '600 are the most'],
+    ['repeat 2 (ask ann read, release)', 'with semicolons between its steps'],
+    ['repeat 2 (repeat 2 (release))', 'is no step'],
+    ['repeat 2 (stop s9)', 'is no step'],
   ])('"%s" is refused', (line, reason) => {
     expect(readLine(CLUSTERS, line)).toContain(reason);
   });
@@ -43,7 +50,9 @@ describe('a line', () => {
 
 it('the page of lab 16 explains every step', () => {
   const page = textOf('labs/lab-16-register/README.md');
-  expect(VERBS.filter((verb) => !new RegExp(`^\\|.*\`${verb}[ \`]`, 'm').test(page))).toEqual([]);
+  expect(
+    [...VERBS, 'repeat'].filter((verb) => !new RegExp(`^\\|.*\`${verb}[ \`]`, 'm').test(page)),
+  ).toEqual([]);
 });
 
 describe('a round', () => {
@@ -75,6 +84,36 @@ describe('a round', () => {
     expect(count('ask ann read, round ann s1 s2')).toBe(1);
     expect(count('ask ann read, round ann s1, round ann s1 s2')).toBe(0);
   });
+});
+
+it('a repeat takes its steps so many times, or until one has no effect', () => {
+  expect(answersIn(runOf('repeat 3 (ask ann read; release)'))).toEqual([0, 0, 0]);
+  expect(textsOf(runOf('repeat 3 (ask ann read; wait 0.1)').lines).at(-1)).toContain(
+    'at "ask ann read", ann has not answered its earlier requests',
+  );
+});
+
+it('"copy" with "all" delivers each old message of a link again, the oldest first', () => {
+  const { lines } = runOf('ask ann write 5, release, copy ann s1 all');
+  const copies = textsOf(lines).flatMap(
+    (text) => /^s1 receives (\w+).* again/.exec(text)?.[1] ?? [],
+  );
+  expect(copies).toEqual(['query', 'update']);
+});
+
+it.each([
+  ['wait 60', 120],
+  ['wait 3600', 360],
+])('in "%s", a timer of 500 ms runs out %i times, and all the time passes', (line, count) => {
+  const times = [];
+  const client = (host) => {
+    if (host.self === 'ann') host.setTimer('tick', 500);
+    const elapsed = () => times.push(host.now()) && host.setTimer('tick', 500);
+    return { receive() {}, elapsed };
+  };
+  runOf(line, { client });
+  expect(new Set(times).size).toBe(count);
+  expect(times.at(-1)).toBe(Number(line.split(' ')[1]) * 1_000);
 });
 
 it('says why a step has no effect', () => {
