@@ -48,6 +48,8 @@ export interface Place {
   readonly formerSymbol?: string;
   /** Other functions of the file that can be at fault instead, if the check cannot tell which one is. */
   readonly or?: readonly string[];
+  /** Whether the mistake can be anywhere in these functions, so that a verdict names no line. */
+  readonly isLineUnknown?: boolean;
 }
 
 /** The `symbol` of a place that means a file's top-level variables instead of a function. */
@@ -66,7 +68,16 @@ export interface TraceLine {
   readonly printed?: boolean;
   /** The nodes on which an event of a question happened. Without this list, the event belongs to every node. */
   readonly nodes?: readonly string[];
+  /** Whether the failure needs this event, so that a verdict shows it even on a small screen. */
+  readonly isNeeded?: boolean;
+  /** The stack traces of the event's actions, such as a send. The grader replaces them with `sources`. */
+  readonly stacks?: readonly string[];
+  /** The lines of the code under test that took these actions, in their order. */
+  readonly sources?: readonly { readonly file: string; readonly line: number }[];
 }
+
+/** The text of a trace line that stands for events which are left out. */
+export const GAP = '...';
 
 /** A failure, as a check explains it. Write about nodes, entries and clocks, and use no names from the harness. */
 export interface Finding {
@@ -79,16 +90,18 @@ export interface Finding {
   readonly expected: string;
   /** The invariant that explains why `expected` is right and `saw` is wrong. */
   readonly because: string;
-  /** The events that show the failure, in at most 8 lines. Leave out state that did not change. */
+  /** The events that show the failure, at most 8 besides gaps. Leave out state that did not change. */
   readonly trace?: readonly TraceLine[];
   /** The name that `named` gave to the failing call. The console output of this call is marked. */
   readonly call?: string;
   /** The place that the learner should look at. The default is the check's `place`. */
   readonly place?: Place;
-  /** The stack trace of an error. If it has a line of the code under test, that line is shown instead of `place`. */
+  /** The stack trace of the cause. If it has a line of the code under test, that line is shown instead of `place`. */
   readonly stack?: string;
   /** The things to mark in the picture, if the finding is about a run of nodes. */
   readonly about?: About;
+  /** The id of another check whose hints and step fit this failure better. The points are not affected. */
+  readonly explainedBy?: string;
 }
 
 /** A question that the learner answers in `answers.ts`, with the material needed to answer it. */

@@ -19,12 +19,12 @@ export const print = (...lines: readonly string[]): void => {
   process.stdout.write(`${lines.join('\n')}\n`);
 };
 
-/** Formats a source line, such as `labs/mine/lab-07-gossip-sync/gossip.ts:64  take`. */
+/** Formats a source line, such as `labs/mine/lab-07-gossip-sync/gossip.ts:64  take`. An unknown line is left out. */
 export const whereText = (
-  { file, line, symbol, or = [] }: SourceLine,
+  { file, line, symbol, or = [], isLineUnknown }: SourceLine,
   pathOf: (file: string) => string,
 ): string =>
-  `${pathOf(file)}:${line}${symbol === undefined ? '' : `  ${[symbol, ...or].join(' or ')}`}`;
+  `${pathOf(file)}${isLineUnknown ? '' : `:${line}`}${symbol === undefined ? '' : `  ${[symbol, ...or].join(' or ')}`}`;
 
 /** Returns the message for a task that is not written yet, with its file and line. */
 export const unfinishedWords = (task: string, place: string): string =>

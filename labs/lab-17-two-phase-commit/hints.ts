@@ -11,7 +11,7 @@ export const hints: Hints = {
     "Give each payment an id with its coordinator's name in it, and send prepare to its shards. A shard checks the limit if it keeps the payer, remembers the payment, and votes. The coordinator sends its decision, and a shard applies a commit to its own accounts.",
   ],
   '17.2': [
-    'Find the message that was lost, or that came again. What did its receiver know about this payment by then?',
+    'Follow this payment through the trace, message by message. Where does a node first act on news that is old, incomplete or missing?',
     'A lost vote may end in abort, but a lost decision must come again. Whatever can come again must be recognised, however late it is.',
     'Count each shard once, and only for the id of its vote. Abort if the votes are overdue. A shard keeps the ids that have ended, and never prepares one again. Either the coordinator repeats its decision until it is acknowledged, or a shard inquires until it has the decision.',
   ],

@@ -21,7 +21,7 @@ export const hints: Hints = {
     'Make a tag from the name of the replica and a count of its adds. Make a new one at every add, also if the item is in the set. Use no clock.',
   ],
   '18.4': [
-    'Was a message lost, or has a replica crashed? Who still had the update afterwards, and what would make that replica send it?',
+    'Find the fault in the trace. Who still had the update afterwards, and what would make that replica send it?',
     'Nobody notices a loss, so send again from a timer, also after a restart. An answer or a message is a promise, so the disk comes first.',
     'In both files, begin with what is stored, and set a timer that sends the state, or all that is not acknowledged, and then sets itself again. Store an update before you answer, send or acknowledge it. The count of your tags belongs on the disk too.',
   ],

@@ -9,7 +9,8 @@ const text = z.string().exactOptional();
 const count = z.int().nonnegative();
 
 const or = z.array(z.string()).exactOptional();
-const where = z.object({ file: z.string(), line: count, symbol: text, or });
+const isLineUnknown = z.boolean().exactOptional();
+const where = z.object({ file: z.string(), line: count, symbol: text, or, isLineUnknown });
 
 const traceLine = z.object({
   atMs: z.number().exactOptional(),
@@ -19,6 +20,8 @@ const traceLine = z.object({
   mark: text,
   printed: z.boolean().exactOptional(),
   nodes: z.array(z.string()).exactOptional(),
+  isNeeded: z.boolean().exactOptional(),
+  sources: z.array(z.object({ file: z.string(), line: count })).exactOptional(),
 });
 
 const finding = z.object({
@@ -30,8 +33,9 @@ const finding = z.object({
   because: z.string(),
   trace: z.array(traceLine).exactOptional(),
   call: text,
-  place: z.object({ file: z.string(), symbol: z.string(), or }).exactOptional(),
+  place: z.object({ file: z.string(), symbol: z.string(), or, isLineUnknown }).exactOptional(),
   about: z.object({ node: z.string(), entry: text, event: count.exactOptional() }).exactOptional(),
+  explainedBy: text,
 });
 
 const check = z.object({

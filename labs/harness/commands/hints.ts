@@ -74,7 +74,8 @@ const whereLines = (
       `${shown(places, folder)}/${file}${line}  ${[symbol, ...or].join(' or ')}`.trimEnd(),
     );
   if (!outcome?.where) return [lineAt('')];
-  if (outcome.files === hashOfFiles(folder)) return [lineAt(`:${outcome.where.line}`)];
+  if (outcome.files === hashOfFiles(folder))
+    return [lineAt(outcome.where.isLineUnknown ? '' : `:${outcome.where.line}`)];
   const warning =
     'your files have changed since this check was graded: grade again for a hint about the new code';
   return [lineAt(''), ...field('note', warning)];
@@ -125,8 +126,9 @@ export const hint = async (
   }
   const { id, law } = check;
   const outcome = progress.lastGrading?.outcomes?.[id];
+  const fitting = checkOf(checkpoint, outcome?.explainedBy ?? id) ?? check;
   const specific =
-    outcome && ladder !== 'general' ? hintsForFailure(checkpoint, id, outcome) : undefined;
+    outcome && ladder !== 'general' ? hintsForFailure(checkpoint, fitting.id, outcome) : undefined;
   const name = `${id} ${specific?.key}`;
   const isBoth = ladder === 'both';
   const sayTitle = (title: string): void =>
@@ -138,8 +140,9 @@ export const hint = async (
   }
   const isGeneral = !specific || (isBoth && (progress.hints?.[name] ?? 0) >= specific.hints.length);
   if (isGeneral) {
-    sayTitle(law);
-    isLast = showRung(lab, id, check.hints, context, isBoth);
+    // The law of the check may name a fault that the failing run does not have.
+    sayTitle(fitting === check ? law : (outcome?.headline ?? law));
+    isLast = showRung(lab, fitting.id, fitting.hints, context, isBoth);
   }
   say(...whereLines(lab, check, outcome, context));
   const more = isBoth ? 'press h again' : `${again} hint ${id} all`;

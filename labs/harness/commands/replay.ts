@@ -98,7 +98,7 @@ export const replayLines = (replay: Replay, { pathOf, next, paint }: ReplayOptio
             ? 'answers.ts has changed since: this is the answer that failed then'
             : 'the code has changed since this failure, so the result may differ',
         ).map((line) => paint.open(line))),
-    ...eventLines(shown, paint),
+    ...eventLines(shown, paint, undefined, where?.file),
     ...(finding ? findingLines(finding, Number.POSITIVE_INFINITY) : []),
     ...(input === undefined ? [] : inputLines(input)),
     ...(reason === undefined || reason === headline ? [] : field('reason', reason)),

@@ -35,6 +35,8 @@ export interface Outcome {
   readonly files: string;
   readonly diagnosis?: string;
   readonly headline?: string;
+  /** The id of another check whose hints fit this failure better. */
+  readonly explainedBy?: string;
   /** The cause of a failure other than a violated property, such as an exception. */
   readonly reason?: string;
   readonly where?: {
@@ -42,6 +44,7 @@ export interface Outcome {
     readonly line: number;
     readonly symbol?: string;
     readonly or?: readonly string[];
+    readonly isLineUnknown?: boolean;
   };
 }
 

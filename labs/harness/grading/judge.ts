@@ -1,6 +1,6 @@
 /** Turns the reply of the process or worker that ran the learner's code into a verdict, with the line to look at. */
 import { messageOf } from '#contracts/faults.ts';
-import type { Check, Finding } from '#checkpoint';
+import type { Check, Finding, TraceLine } from '#checkpoint';
 import type { Bundle } from './bundle.ts';
 import { hasBareTodo, PARENTHESES } from '../checks/parentheses.ts';
 import type { SourceLine } from './result.ts';
@@ -57,6 +57,20 @@ const beginsInKit = (stack: string): boolean => {
 
 const outermostFirst = (stack: string): string => stack.split('\n').reverse().join('\n');
 
+/** Replaces the stack traces of each line with their source lines, so that no stack trace reaches a result. */
+export const withSources = (
+  { bundle }: Code,
+  lines: readonly TraceLine[],
+): readonly TraceLine[] => {
+  const distinct = new Set(lines.flatMap(({ stacks = [] }) => stacks));
+  const located = new Map([...distinct].map((stack) => [stack, bundle.locate(stack)]));
+  return lines.map(({ stacks = [], ...event }) => {
+    const found = stacks.flatMap((stack) => located.get(stack) ?? []);
+    const sources = new Map(found.map(({ file, line }) => [`${file}:${line}`, { file, line }]));
+    return sources.size > 0 ? { ...event, sources: [...sources.values()] } : event;
+  });
+};
+
 export const judgeReply = (code: Code, check: Check, input: unknown, reply: Reply): Judgement => {
   const place = () => whereIs(code.subject, code.bundle.texts, check.place);
   const symbol = () => place().symbol ?? check.place.symbol;
@@ -66,10 +80,16 @@ export const judgeReply = (code: Code, check: Check, input: unknown, reply: Repl
       try {
         const found = check.judge(input, reply.observation);
         if (!found) return { verdict: 'pass' };
-        const { stack, ...finding } = found;
+        const { stack, ...finding } = {
+          ...found,
+          ...(found.trace && { trace: withSources(code, found.trace) }),
+        };
         const where = whereIs(code.subject, code.bundle.texts, finding.place ?? check.place);
-        const thrownAt = stack === undefined ? undefined : code.bundle.locate(stack);
-        return { verdict: 'fail', finding, where: { ...where, ...thrownAt } };
+        const cause = stack === undefined ? undefined : code.bundle.locate(stack);
+        if (!cause) return { verdict: 'fail', finding, where };
+        // A known line settles which of several functions is meant.
+        const { or, isLineUnknown: _, ...sure } = where;
+        return { verdict: 'fail', finding, where: { ...(!or && sure), ...cause } };
       } catch (error) {
         return { verdict: 'defect', reason: oneLine(`judge throws: ${messageOf(error)}`) };
       }

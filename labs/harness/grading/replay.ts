@@ -2,7 +2,7 @@
 import { Fault } from '#contracts/faults.ts';
 import type { GraderHost, HostFiles } from './host.ts';
 import type { Check, TraceLine } from '#checkpoint';
-import { judgeReply } from './judge.ts';
+import { judgeReply, withSources } from './judge.ts';
 import { checkOf } from './known.ts';
 import type { Replay, StandIn } from './result.ts';
 import type { Runner } from './runner.ts';
@@ -123,7 +123,9 @@ const run = async (
   const observation = reply.kind === 'observed' ? reply.observation : undefined;
   const finding = 'finding' in judgement ? judgement.finding : undefined;
   const described = reply.kind === 'observed' && check.describe?.(input, observation);
-  const events = described ? marked(described, finding?.trace) : (finding?.trace ?? []);
+  const events = described
+    ? marked(withSources(code, described), finding?.trace)
+    : (finding?.trace ?? []);
   const seen = { events, ...printedIn(reply), ...(standIns.length > 0 && { standIns }) };
   if (judgement.verdict === 'pass') {
     return { verdict: 'pass' as const, ...seen, ...(sameCode && { reason: HELD }) };

@@ -16,6 +16,8 @@ export interface SourceLine {
   readonly symbol?: string;
   /** Other functions of the file that can be at fault instead. */
   readonly or?: readonly string[];
+  /** Whether `line` is only where `symbol` begins, so that no text names it and no editor marks it. */
+  readonly isLineUnknown?: boolean;
 }
 
 export interface RuleResult {

@@ -50,13 +50,14 @@ const topOf = (file: string, texts: ReadonlyMap<string, string>): SourceLine => 
 export const whereIs = (
   subject: Subject,
   texts: ReadonlyMap<string, string>,
-  { file, symbol, formerSymbol, or }: Place,
+  { file, symbol, formerSymbol, or, isLineUnknown }: Place,
 ): SourceLine => {
   const name = fileOf(subject, file);
   if (symbol === TOP) return topOf(name, texts);
+  const doubts = { ...(or && { or }), ...(isLineUnknown && { isLineUnknown }) };
   for (const each of formerSymbol === undefined ? [symbol] : [symbol, formerSymbol]) {
     const line = lineOf(texts.get(name) ?? '', each);
-    if (line !== undefined) return { file: name, line, symbol: each, ...(or && { or }) };
+    if (line !== undefined) return { file: name, line, symbol: each, ...doubts };
   }
-  return { file: name, line: 1, symbol, ...(or && { or }) };
+  return { file: name, line: 1, symbol, ...doubts };
 };

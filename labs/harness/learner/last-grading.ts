@@ -27,6 +27,7 @@ const outcomeOf = ({ verdict, finding, reason, where }: CheckResult, files: stri
   verdict,
   files,
   ...(finding && { diagnosis: finding.diagnosis, headline: finding.headline }),
+  ...(finding?.explainedBy !== undefined && { explainedBy: finding.explainedBy }),
   ...(verdict === 'fail' && reason !== undefined && { reason }),
   ...(where && { where }),
 });

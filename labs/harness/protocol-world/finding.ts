@@ -54,7 +54,7 @@ const placeOf = ({ nodes }: World, cluster: Cluster, node: string | undefined): 
   const names = [node, ...active.map((event) => event.node)];
   const roles = new Set(names.flatMap((name) => roleOf(cluster, name ?? '') ?? []));
   const [symbol, ...or] = roles.size > 0 ? [...roles] : Object.keys(cluster.roles);
-  return { file: cluster.file, symbol: symbol!, ...(or.length > 0 && { or }) };
+  return { file: cluster.file, symbol: symbol!, ...(or.length > 0 && { or }), isLineUnknown: true };
 };
 
 const thrownFinding = (thrown: unknown, node: string): Finding => {
@@ -104,7 +104,7 @@ export const findingOf = (world: World, cluster: Cluster): Finding | undefined =
   if (!forbidden && LEFT_TO_GRADER.includes(name)) throw cause;
   return {
     ...(forbidden ?? thrownFinding(cause, node)),
-    place: { file: cluster.file, symbol: roleOf(cluster, node)! },
+    place: { file: cluster.file, symbol: roleOf(cluster, node)!, isLineUnknown: true },
     ...(typeof stack === 'string' && { stack }),
   };
 };

@@ -7,10 +7,12 @@ import { listed } from '#reference/picture/sentences.ts';
 import { tagOf } from '#reference/sim/protocol/json.ts';
 import { lastOf, sentIn, type Turn } from '#reference/sim/protocol/show/turns.ts';
 import type { World } from '#reference/sim/protocol/world.ts';
-import { messageIn, type Line } from './lines.ts';
+import { actionsOf, messageIn, type Line } from './lines.ts';
+import type { Needs } from './needed.ts';
 import { operationText } from './operations.ts';
+import { shortTraceOf } from './short-trace.ts';
 import { storeText, withChangesOnly } from './stores.ts';
-import { LINES_MAX, withJoinedLosses } from './trace.ts';
+import { withJoinedLosses } from './trace.ts';
 
 const FAULTS: readonly Line['on'][] = ['stop', 'restart', 'lose'];
 
@@ -44,17 +46,22 @@ const rankedOf = (world: World, lines: readonly Line[], node: string | undefined
     if (FAULTS.includes(on) || turn.effects.some((effect) => effect.on === 'crash'))
       return [[withChangesOnly(line), STORY]];
     const text = changeIn(turn);
+    const changing = (...kinds: readonly Line['on'][]): Line => {
+      const named = turn.effects.filter((effect) => kinds.includes(effect.on));
+      return { ...line, actions: actionsOf(turn, [lastOf(turn, 'store')!, ...named]) };
+    };
     if (on === 'answer') {
       const isLast = world.nodes.history.some(
         ({ last, invokedAt }) => last && invokedAt === turn.at,
       );
-      return isLast ? [] : [[{ ...line, text: text ?? line.text }, STORY]];
+      return isLast ? [] : [[text === undefined ? line : { ...changing('answer'), text }, STORY]];
     }
-    if (on !== 'receive' && on !== 'copy') return [];
+    if (on !== 'receive' && on !== 'copy')
+      return line.rank === undefined ? [] : [[withChangesOnly(line), STORY]];
     const rank = turn.node === node ? AT_NODE : ELSEWHERE;
     const replies = sentIn(turn).map(({ body }) => tagOf(body) ?? 'a message');
     const sends = replies.length > 0 ? `; sends ${[...new Set(replies)].join(', ')}` : '';
-    if (text !== undefined) return [[{ ...line, text: text + sends }, rank]];
+    if (text !== undefined) return [[{ ...changing('send'), text: text + sends }, rank]];
     const content = JSON.stringify([turn.node, messageIn(turn.cause)!.body]);
     const isNew = received.size < received.add(content).size;
     return on === 'copy' || (isNew && (showsMessages || replies.length > 0)) ? [[line, rank]] : [];
@@ -79,9 +86,10 @@ export const gossipTraceOf = (
   world: World,
   lines: readonly Line[],
   node: string | undefined,
+  needs: Needs,
 ): readonly Line[] => {
-  const ranked = [...rankedOf(world, withJoinedLosses(lines), node), ...timerLines(world, lines)];
-  const best = ranked.filter(([line]) => !line.printed).toSorted(([, a], [, b]) => a - b);
-  const left = new Set(best.slice(LINES_MAX).map(([line]) => line));
-  return ranked.flatMap(([line]) => (left.has(line) ? [] : line));
+  const joined = withJoinedLosses(world, lines);
+  const ranked = [...rankedOf(world, joined, node), ...timerLines(world, lines)];
+  const ranks = new Map(ranked);
+  return shortTraceOf([...ranks.keys()], needs, (line) => ranks.get(line) ?? STORY);
 };

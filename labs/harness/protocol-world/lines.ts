@@ -3,7 +3,7 @@
  * does for one event.
  */
 import type { TraceLine } from '#checkpoint';
-import type { Cause, Effect, Message } from '#reference/sim/protocol/events.ts';
+import { isAction, type Cause, type Effect, type Message } from '#reference/sim/protocol/events.ts';
 import { tagOf, valueText } from '#reference/sim/protocol/json.ts';
 import { storyOf } from '#reference/sim/protocol/show/story.ts';
 import {
@@ -21,13 +21,28 @@ export interface Line extends TraceLine {
   readonly turn?: Turn;
   /** The effect, if the line is about a store. */
   readonly stored?: DescribedEffect;
+  /** The actions that the text names. `place` counts the actions of a turn from 0, with the one that a crash prevents. */
+  readonly actions?: readonly { readonly turnAt: number; readonly place: number }[];
+  /** If the failure needs this line, its rank among the needed lines of its kind. */
+  readonly rank?: number;
 }
+
+/** Whether the code of a node has made a call for this event. For a crash, that is the action which it prevented. */
+export const hasCall = (what: Cause | Effect): boolean =>
+  isAction(what) || (what.on === 'crash' && what.prevented !== undefined);
+
+/** The actions of a turn among these effects, as a line lists them. */
+export const actionsOf = (turn: Turn, effects: readonly Effect[]): NonNullable<Line['actions']> =>
+  turn.effects
+    .filter(hasCall)
+    .flatMap((effect, place) => (effects.includes(effect) ? { turnAt: turn.at, place } : []));
 
 /** The message that causes a turn. */
 export const messageIn = (cause: Cause | Effect | undefined): Message | undefined =>
   cause && 'message' in cause ? cause.message : undefined;
 
-const typeOf = (body: unknown): string => tagOf(body) ?? valueText(body);
+/** The type of a message, or its whole content if it has no type. */
+export const typeOf = (body: unknown): string => tagOf(body) ?? valueText(body);
 
 /**
  * An effect in words. A verdict has only a few lines of the run, so a store has its whole value, and a crash names the
@@ -54,12 +69,14 @@ const turnLines = ({ nodes: { history } }: World, turn: Turn): Line[] => {
   if (cause?.on === 'request') add(cause.on, `${node} is asked: ${operationText(cause.value)}`);
   else if (cause) add(cause.on, causeText(node, cause));
   let sent: string | undefined;
+  let place = 0;
   for (const effect of effects) {
+    const actions = hasCall(effect) ? [{ turnAt: turn.at, place: place++ }] : [];
     if (effect.on !== 'send') {
       const call =
         effect.on === 'answer' && history.find((each) => each.invokedAt === effect.invokedAt);
       const text = call ? answerText(call) : `${node} ${labText(effect)}`;
-      add(effect.on, text, effect.on === 'store' ? { stored: effect } : {});
+      add(effect.on, text, { actions, ...(effect.on === 'store' && { stored: effect }) });
       sent = undefined;
       continue;
     }
@@ -67,8 +84,13 @@ const turnLines = ({ nodes: { history } }: World, turn: Turn): Line[] => {
     const type = typeOf(body);
     const last = lines.at(-1)!;
     const more = type === sent ? `, ${to}` : `; sends ${type} to ${to}`;
-    if (last.printed) add('send', `${node} sends ${type} to ${to}`);
-    else lines[lines.length - 1] = { ...last, text: last.text + more };
+    if (last.printed) add('send', `${node} sends ${type} to ${to}`, { actions });
+    else
+      lines[lines.length - 1] = {
+        ...last,
+        text: last.text + more,
+        actions: [...(last.actions ?? []), ...actions],
+      };
     sent = type;
   }
   return lines;
@@ -94,9 +116,14 @@ const timerText = ({ nodes }: World, node: string): string => {
  * else the cause of that turn.
  *
  * @param node the node that the finding is about.
+ * @param keptAt the first events of turns that must have lines, however long the run is.
  */
-export const linesOf = (world: World, node: string | undefined): readonly Line[] => {
-  const { turns, gap } = storyOf(world);
+export const linesOf = (
+  world: World,
+  node: string | undefined,
+  keptAt?: ReadonlySet<number>,
+): readonly Line[] => {
+  const { turns, gap } = storyOf(world, 'needed', keptAt);
   const blocks = turns.map((turn) => turnLines(world, turn));
   const last = blocks.at(-1);
   if (last && world.broken && world.endsInTurn) {
@@ -111,9 +138,10 @@ export const linesOf = (world: World, node: string | undefined): readonly Line[]
 
 /** A run in which no time passes shows no times. */
 export const plainLines = ({ nodes }: World, lines: readonly Line[]): readonly TraceLine[] =>
-  lines.map(({ atMs, text, bad, printed }) => ({
+  lines.map(({ atMs, text, bad, printed, isNeeded }) => ({
     ...(nodes.nowMs > 0 && atMs !== undefined && { atMs }),
     text,
     ...(bad && { bad }),
     ...(printed && { printed }),
+    ...(isNeeded && { isNeeded }),
   }));

@@ -7,13 +7,13 @@ import { frozenValueOf } from '#reference/sim/protocol/snapshot.ts';
 import { World, type Subject } from '#reference/sim/protocol/world.ts';
 import { quietly, textOf, whileHearing } from '../world/hearing.ts';
 import type { Cluster } from './cluster.ts';
+import { explanationOf, type Explanation } from './explanation.ts';
 import { findingOf } from './finding.ts';
-import { gossipTraceOf } from './gossip-trace.ts';
 import { linesOf, plainLines } from './lines.ts';
 import { perform } from './perform.ts';
 import type { Schedule } from './schedule.ts';
 import { subjectOf, type CodeOf } from './subject.ts';
-import { traceOf } from './trace.ts';
+import { latestLinesOf } from './trace.ts';
 
 const [PRINTS_MAX, PRINT_LENGTH_MAX] = [200, 400];
 
@@ -99,13 +99,13 @@ export const playQuietly = (cluster: Cluster, subject: Subject, { steps, seed }:
     }),
   );
 
-/** With `isByHand`, the recording has every node and every message, and says where each step begins. */
-export const play = (
+/** Plays the steps with a trace, and returns all of the run but its lines. */
+const playShown = (
   cluster: Cluster,
   codeOf: CodeOf,
   { steps, seed }: Pick<Schedule, 'steps' | 'seed'>,
-  isByHand = false,
-): Run => {
+  isByHand: boolean,
+): Omit<Run, 'lines'> & { readonly world: World } => {
   const { protocol, ...subject } = subjectOf(cluster, codeOf);
   const invariants = { ...afterNews(protocol.always!), ...protocol.invariants };
   const world = new World({ ...subject, protocol: { ...protocol, invariants } }, seed, true);
@@ -126,14 +126,46 @@ export const play = (
     ...recording
   } = recordingOf(world, isByHand ? { detail: 'early', stepsAt } : {});
   const about = drawn?.about ?? found?.about;
-  const lines = linesOf(world, about?.node);
-  const choose = cluster.gossips ? gossipTraceOf : traceOf;
-  const trace = found ? plainLines(world, choose(world, lines, about?.node)) : [];
   return {
-    ...(found && { finding: { ...found, trace, ...(about && { about }) } }),
-    lines: plainLines(world, lines),
+    world,
+    ...(found && { finding: { ...found, ...(about && { about }) } }),
     recording,
     history: world.nodes.history,
     costs: costsOf(world),
   };
+};
+
+/**
+ * Plays the nodes of a question. With `isByHand`, the recording has every node and every message, and says where each
+ * step begins.
+ */
+export const play = (
+  cluster: Cluster,
+  codeOf: CodeOf,
+  schedule: Pick<Schedule, 'steps' | 'seed'>,
+  isByHand = false,
+): Run => {
+  const { world, finding, ...run } = playShown(cluster, codeOf, schedule, isByHand);
+  const lines = linesOf(world, finding?.about?.node);
+  const trace = finding ? plainLines(world, latestLinesOf(world, lines, finding.about?.node)) : [];
+  return {
+    ...(finding && { finding: { ...finding, trace } }),
+    lines: plainLines(world, lines),
+    ...run,
+  };
+};
+
+/** Like `play`, for the learner's code. A failure comes with all that leads to its cause. */
+export const playExplained = (
+  cluster: Cluster,
+  codeOf: CodeOf,
+  schedule: Pick<Schedule, 'steps' | 'seed'>,
+  isByHand = false,
+): Run & Partial<Explanation> => {
+  const { world, finding, ...run } = playShown(cluster, codeOf, schedule, isByHand);
+  if (!finding) return { lines: plainLines(world, linesOf(world, undefined)), ...run };
+  const drive = (again: World): void => {
+    for (const step of schedule.steps) if (step !== HOLD) perform(again, cluster, step);
+  };
+  return { ...explanationOf(world, cluster, finding, drive), ...run };
 };

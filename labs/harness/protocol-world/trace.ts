@@ -1,9 +1,9 @@
 /** Chooses the few lines of a failing run in the simulator of `explore` that a verdict shows. */
 import type { World } from '#reference/sim/protocol/world.ts';
 import { messageIn, type Line } from './lines.ts';
+import type { Needs } from './needed.ts';
+import { joinedRank, LINES_MAX, shortTraceOf } from './short-trace.ts';
 import { hasParts, withChangesOnly } from './stores.ts';
-
-export const LINES_MAX = 8;
 
 const FAULTS: readonly Line['on'][] = ['stop', 'crash', 'restart', 'calm'];
 /**
@@ -41,7 +41,7 @@ const shortened = (lines: readonly Line[]): readonly Line[] => {
     return isOnly ? line.text.slice(line.turn!.node.length + 1).split('; sends ')[0] : undefined;
   };
   return lines.flatMap((line, at): Line[] => {
-    if (line.on === 'request' && !line.bad) {
+    if (line.on === 'request' && !line.bad && line.rank === undefined) {
       const next = lines.slice(at + 1).find(({ on }) => on !== 'store' && on !== 'print');
       return next?.on === 'answer' && next.turn!.node === line.turn!.node ? [] : [line];
     }
@@ -49,17 +49,29 @@ const shortened = (lines: readonly Line[]): readonly Line[] => {
     if (stored === undefined) return [line];
     if (storeOf(lines[at + 1]) === stored) return [];
     const first = lines.findLastIndex((each, place) => place < at && storeOf(each) !== stored) + 1;
-    const names = lines.slice(first, at + 1).map(({ turn }) => turn!.node);
-    return [first === at ? line : { ...line, text: `${names.join(', ')}: each ${stored}` }];
+    if (first === at) return [line];
+    const joined = lines.slice(first, at + 1);
+    const text = `${joined.map(({ turn }) => turn!.node).join(', ')}: each ${stored}`;
+    const actions = joined.map((each) => each.actions![0]!);
+    return [{ ...line, text, actions, ...joinedRank(joined) }];
   });
 };
 
-export const withJoinedLosses = (lines: readonly Line[]): readonly Line[] =>
-  lines.flatMap((line, at) => {
-    if (line.on === 'lose' && lines[at + 1]?.on === 'lose') return [];
-    const count = at - lines.findLastIndex(({ on }, place) => place <= at && on !== 'lose');
-    return count > 1 ? { ...line, text: `${count} messages are lost` } : line;
+/** Joins losses in a row. They are counted in the run, because a long run has no line for some of them. */
+export const withJoinedLosses = ({ nodes }: World, lines: readonly Line[]): readonly Line[] => {
+  let first = 0;
+  return lines.flatMap((line, at) => {
+    if (line.on !== 'lose') return line;
+    if (lines[at - 1]?.on !== 'lose') first = at;
+    if (lines[at + 1]?.on === 'lose') return [];
+    const joined = lines.slice(first, at + 1);
+    const events = nodes.events.slice(joined[0]!.turn!.at, line.turn!.at + 1);
+    const count = events.filter(({ what }) => what.on === 'lose').length;
+    return count > 1
+      ? { ...line, text: `${count} messages are lost`, ...joinedRank(joined) }
+      : line;
   });
+};
 
 /**
  * Returns the lines that explain the failure. If something never happens, these are the faults, and what the waiting
@@ -67,9 +79,10 @@ export const withJoinedLosses = (lines: readonly Line[]): readonly Line[] =>
  */
 const tellingLines = (
   world: World,
-  lines: readonly Line[],
+  all: readonly Line[],
   node: string | undefined,
 ): readonly Line[] => {
+  const lines = all.filter((line) => !isLastLook(world, line)).map(withChangesOnly);
   if (!world.endsInTurn) {
     const involves = ({ on, turn }: Line): boolean =>
       !turn ||
@@ -80,7 +93,11 @@ const tellingLines = (
     const isCause = ({ on, turn, text }: Line): boolean =>
       on === 'receive' && !text.includes('; sends ') && turn!.effects.some(hasParts);
     return withJoinedLosses(
-      lines.filter((line) => hasParts(line.stored) || (involves(line) && !isCause(line))),
+      world,
+      lines.filter(
+        (line) =>
+          line.rank !== undefined || hasParts(line.stored) || (involves(line) && !isCause(line)),
+      ),
     );
   }
   const isCutOff = ({ turn }: Line): boolean =>
@@ -95,9 +112,10 @@ const tellingLines = (
   const isSender = ({ turn, text }: Line): boolean =>
     senders.includes(turn?.at ?? -1) && text.includes('; sends ');
   return shortened(
-    lines.filter(
+    withJoinedLosses(world, lines).filter(
       (line) =>
         line.bad === true ||
+        line.rank !== undefined ||
         !means.includes(line.on) ||
         isCutOff(line) ||
         isSender(line) ||
@@ -106,14 +124,29 @@ const tellingLines = (
   );
 };
 
-/** @param node the node that the finding is about. */
+/**
+ * The trace of a verdict about code. Besides the needed lines, it has the latest ones. The start of an
+ * answered request and the end of the faults come last, because `input` shows them too.
+ *
+ * @param node the node that the finding is about.
+ */
 export const traceOf = (
   world: World,
   lines: readonly Line[],
   node: string | undefined,
+  needs: Needs,
+): readonly Line[] =>
+  shortTraceOf(tellingLines(world, lines, node), needs, ({ on, turn }) =>
+    on === 'request' || on === 'calm' ? 1 : -(turn?.at ?? 0),
+  );
+
+/** The trace of a question, whose few steps the learner has written: the latest lines that explain the failure. */
+export const latestLinesOf = (
+  world: World,
+  lines: readonly Line[],
+  node: string | undefined,
 ): readonly Line[] => {
-  const kept = lines.filter((line) => !isLastLook(world, line));
-  const telling = tellingLines(world, kept.map(withChangesOnly), node);
+  const telling = tellingLines(world, lines, node);
   const first = telling.filter(({ printed }) => !printed).at(-LINES_MAX);
   if (!first) return telling;
   const firstAt = telling.indexOf(first);

@@ -34,7 +34,7 @@ export interface ExplainedCheck extends CheckResult {
   readonly progress?: RuleProgress;
   /** What the learner should do at the source line `where`. */
   readonly toDo?: string;
-  /** This step of the lab's page explains the check. */
+  /** This step of the lab's page explains the check, or the one in `finding.explainedBy`. */
   readonly step?: Step;
   readonly help: readonly HelpStep[];
 }
@@ -99,7 +99,7 @@ const toDoOf = (check: CheckResult): string | undefined => {
 /** Explains one check. It needs no other check, so it works while a grading still runs. */
 export const explainCheck = (check: CheckResult, lab: Pick<Lab, 'steps'>): ExplainedCheck => {
   const toDo = toDoOf(check);
-  const step = stepOfCheck(lab, check.id);
+  const step = stepOfCheck(lab, check.finding?.explainedBy ?? check.id);
   return {
     ...check,
     label: check.needsTerminal ? 'needs the terminal' : WORDS[check.verdict],

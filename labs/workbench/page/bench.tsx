@@ -96,7 +96,8 @@ export const Bench = (context: LabContext): JSX.Element => {
   const follow = (verdict: Verdict | undefined): void => {
     const { where } = verdict?.problem ?? (grading.held ? undefined : verdict?.shown) ?? {};
     if (!where || document.activeElement?.closest('.code')) return;
-    openFile({ file: where.file, jump: { line: where.line, takesFocus: false } });
+    const { file, line, isLineUnknown } = where;
+    openFile(isLineUnknown ? { file } : { file, jump: { line, takesFocus: false } });
   };
   const check = (): void => {
     choose(undefined);

@@ -47,7 +47,7 @@ export const CodePane = ({ bench, open: { file, jump }, onOpen }: CodePaneProps)
   const names = [...new Set([...Object.keys(files), ownFile ?? file, file])];
   const check = run?.checks.get(shown);
   const where = run?.verdict?.problem?.where ?? check?.where;
-  const line = where?.file === file ? bench.lineNow(where) : undefined;
+  const line = where?.file === file && !where.isLineUnknown ? bench.lineNow(where) : undefined;
   const onKeyDown = ({ key }: KeyboardEvent): void => {
     if (key === 'F4' && where) goTo({ ...where, line: bench.lineNow(where) ?? where.line });
   };

@@ -137,6 +137,7 @@ const remember = (
     newBestOf(verdict, before?.edition === edition ? before : undefined, edition);
   learner.note(lab, {
     red: verdict.problem ? (red ?? lesson.checks[0]!.id) : verdict.shown?.id,
+    explainedBy: verdict.shown?.finding?.explainedBy,
     score: scoreOf(verdict, lesson),
     checked: hashOfTexts(files),
     needsTerminal: verdict.shown?.needsTerminal === true,

@@ -38,6 +38,8 @@ export interface Progress {
   readonly line?: number | undefined;
   /** The check that the last verdict showed in full. */
   readonly red?: string | undefined;
+  /** The id of another check whose step fits the failure of `red` better. */
+  readonly explainedBy?: string | undefined;
   /** The checks that passed when the code last loaded. */
   readonly passed?: readonly string[] | undefined;
   /** The points of the last verdict, as words. */
@@ -56,6 +58,7 @@ export interface Progress {
 /** The update that clears a lab's results when other files replace the graded ones. */
 export const UNCHECKED: Progress = {
   red: undefined,
+  explainedBy: undefined,
   passed: undefined,
   score: undefined,
   checked: undefined,

@@ -1,6 +1,7 @@
 /** Renders the data of a verdict as the texts that all report formats of `npm run grade` share. */
 import { commandsHere } from '#reference/terminal/commands-here.ts';
 import type { TraceLine } from '#checkpoint';
+import { sourcesText } from '../../verdict/sources.ts';
 import { allowanceText } from '../../grading/allowance.ts';
 import { counted } from '../../context/layout.ts';
 import type { CheckResult, CheckVerdict, Remark, Result } from '../../grading/result.ts';
@@ -105,7 +106,9 @@ const PURPOSES: { readonly [Kind in HelpStep['kind']]: string } = {
 export const adviceFor = ({ help }: ExplainedCheck, lab: string): readonly Advice[] =>
   help.map((step) => ({ what: PURPOSES[step.kind], command: commandsHere(commandFor(step, lab)) }));
 
-const eventOf = ({ atMs, inMs, text, bad, mark = 'first bad event' }: TraceLine): string => {
+const eventOf = (event: TraceLine, file: string | undefined): string => {
+  const { atMs, inMs, bad, mark = 'first bad event' } = event;
+  const text = event.text + sourcesText(event, file);
   const time = inMs ? `${atMs} ms` : `${(atMs ?? 0) / 1_000} s`;
   return `${atMs === undefined ? '' : `${time}  `}${text}${bad ? `  <- ${mark}` : ''}`;
 };
@@ -123,7 +126,10 @@ export const fieldsOf = (check: ExplainedCheck): readonly Field[] => {
   const { facts, finding, where, printedByNodes, printed = '' } = check;
   return [
     ...facts.filter(({ name }) => name !== 'reason'),
-    { name: 'events', text: (finding?.trace ?? []).map(eventOf).join('\n') },
+    {
+      name: 'events',
+      text: (finding?.trace ?? []).map((event) => eventOf(event, where?.file)).join('\n'),
+    },
     { name: 'ran', text: allowanceText(check) },
     { name: 'where', text: where ? whereText(where, (file) => file) : '' },
     { name: 'printed', text: (printedByNodes ?? printed).trimEnd() },

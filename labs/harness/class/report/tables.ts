@@ -131,7 +131,9 @@ const checks = ({ labs, students }: Cohort): readonly Row[] => [
         String(check.pointsMax),
         check.finding?.diagnosis ?? '',
         messageOfCheck(check),
-        check.where ? `${check.where.file}:${check.where.line}` : '',
+        check.where
+          ? `${check.where.file}${check.where.isLineUnknown ? '' : `:${check.where.line}`}`
+          : '',
       ]),
     ),
   ),

@@ -1,4 +1,5 @@
 /** Formats the one check that a verdict shows in full, which does not pass, and the next command. */
+import { GAP } from '#checkpoint';
 import { asWritten } from '#reference/terminal/commands-here.ts';
 import {
   field,
@@ -52,6 +53,7 @@ const evidenceLines = (check: ExplainedCheck, room: Room, paint: Paint): string[
     traceIn(check.finding?.trace ?? [], room),
     paint,
     room.prints > 2 ? 2 : wideLines(2),
+    check.where?.file,
   ),
   ...printedLines(check, room),
 ];
@@ -81,7 +83,9 @@ const isReplayLonger = ({ finding, reason, printed = '', events = 0 }: CheckResu
   if (!finding) return false;
   const isCut =
     findingLines(finding, FULL_ROOM.fieldLines).length < findingLines(finding, Infinity).length;
-  const traced = (finding.trace ?? []).filter((line) => !line.printed).length;
+  const traced = (finding.trace ?? []).filter(
+    ({ printed, text }) => !printed && text !== GAP,
+  ).length;
   // A single event adds nothing to the field `saw`.
   return isCut || events > Math.max(1, Math.min(traced, FULL_ROOM.events));
 };

@@ -19,7 +19,7 @@ export const rowsOf = (lines: readonly string[]): number =>
 
 /** The most that a verdict shows of each part. */
 export interface Room {
-  /** Events of the trace. The first bad one is always among them. */
+  /** Events of the trace. The first bad one and those that the failure needs are always shown. */
   readonly events: number;
   /** Lines that the code printed in the shown check. */
   readonly prints: number;

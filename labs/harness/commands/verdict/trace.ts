@@ -1,7 +1,8 @@
 /** Formats the events of a trace for the terminal, and chooses those that a verdict has room for. */
 import { asWritten } from '#reference/terminal/commands-here.ts';
+import { sourcesText } from '../../verdict/sources.ts';
 import { timesOf } from '../../verdict/times.ts';
-import type { TraceLine } from '#checkpoint';
+import { GAP, type TraceLine } from '#checkpoint';
 import { COLUMNS_MAX, hanging, type Paint } from '#labs/harness/context/layout.ts';
 import type { Room } from './room.ts';
 
@@ -19,44 +20,66 @@ export const withMark = (
     : [...lines, ' '.repeat(indent) + mark.trim()];
 };
 
+/** Wraps a text and its source lines. If that takes more than `linesMax` lines, the text is cut, and the sources stay. */
+const withSources = (
+  lead: string,
+  text: string,
+  sources: string,
+  linesMax: number | undefined,
+): string[] => {
+  // A line is not broken within the sources.
+  const end = sources.replaceAll(/(?<=line) /g, '\u00A0');
+  const rowsMax = hanging(lead, text + end, linesMax).length;
+  const words = text.split(' ');
+  let lines = hanging(lead, text + end);
+  while (lines.length > rowsMax && words.pop() !== undefined)
+    lines = hanging(lead, `${words.join(' ')} ...${end}`);
+  return lines.map((line) => line.replaceAll('\u00A0', ' '));
+};
+
 /**
  * Formats each event in at most `linesMax` lines, with the times aligned. The first bad event is marked at both ends,
- * and is never cut.
+ * and is never cut. Source lines in `mainFile` are shown without the file's name.
  */
 export const eventLines = (
   events: readonly TraceLine[],
   paint: Paint,
   linesMax?: number,
+  mainFile?: string,
 ): string[] => {
   const shown = timesOf(events).map((time) => time && `t=${time}  `);
   const width = Math.max(0, ...shown.map(({ length }) => length));
-  return events.flatMap(({ text, bad = false, printed, mark = 'first bad event' }, index) => {
+  return events.flatMap((event, index) => {
+    const { text, bad = false, printed, mark = 'first bad event' } = event;
     const lead = (bad ? BAD_MARK : '     ') + shown[index]!.padStart(width);
     // If the lines are limited, a printed object loses its line breaks, so that more of it is shown.
     const own = printed ? asWritten(text) : text;
     const words = printed && linesMax !== undefined ? own.replaceAll(/\s+/g, ' ') : own;
-    const lines = hanging(lead, words, bad ? undefined : linesMax);
+    const [sources, limit] = [sourcesText(event, mainFile), bad ? undefined : linesMax];
+    const lines =
+      sources === '' ? hanging(lead, words, limit) : withSources(lead, words, sources, limit);
     return bad ? withMark(lines, ` <- ${mark}`, lead.length).map((line) => paint.bad(line)) : lines;
   });
 };
 
-const GAP = '...';
-
 /**
- * The events nearest to the first bad one, or to the end if none is bad, and the last printed lines. Three dots stand
- * for events that are left out, unless there is room for only one event.
+ * The events that the failure needs, those nearest to the first bad one (or to the end if none is bad), and the last
+ * printed lines. Three dots stand for events that are left out, unless only one event is shown.
  */
 export const traceIn = (trace: readonly TraceLine[], room: Room): readonly TraceLine[] => {
-  const events = trace.filter(({ printed }) => !printed);
+  const events = trace.filter(({ printed, text }) => !printed && text !== GAP);
   const end = events.findIndex(({ bad }) => bad) + 1 || events.length;
   const start = Math.max(0, end - room.events);
   const prints = trace.filter(({ printed }) => printed);
-  const kept = new Set([
-    ...events.slice(start, start + room.events),
-    ...prints.slice(Math.max(0, prints.length - room.prints)),
-  ]);
+  const needed = events.filter(({ isNeeded }) => isNeeded);
+  const nearest = events.slice(start, start + room.events).toReversed();
+  const shown = [...new Set([...needed, ...nearest])].slice(
+    0,
+    Math.max(room.events, needed.length),
+  );
+  const kept = new Set([...shown, ...prints.slice(Math.max(0, prints.length - room.prints))]);
   return trace
-    .filter((line) => kept.has(line) || (!line.printed && room.events > 1))
+    .filter((line) => kept.has(line) || (!line.printed && Math.max(room.events, needed.length) > 1))
     .map((line) => (kept.has(line) ? line : { text: GAP }))
     .filter(({ text }, index, lines) => text !== GAP || lines[index - 1]?.text !== GAP);
 };

@@ -1,12 +1,13 @@
 /** The workbench's full view of one check: its finding, its line, its hints, what the code printed, and its trace. */
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { GAP } from '../../../checkpoint.ts';
 import { allowanceText } from '../../../harness/grading/allowance.ts';
 import type { ExplainedCheck } from '../../../harness/verdict/check.ts';
 import type { BenchProps } from '../bench-context.ts';
 import { Awaiting, useAnswer } from '../parts.tsx';
 import { PlayRun } from '../play/play-run.tsx';
-import { Facts, Where } from './facts.tsx';
+import { Facts, Source, Where } from './facts.tsx';
 import { Hints } from './hints.tsx';
 import { Trace } from './trace.tsx';
 
@@ -26,9 +27,10 @@ export const Printed = ({
   ) : null;
 
 const Events = ({
-  bench: { grading },
-  check: { token, finding, events = 0 },
+  bench,
+  check: { token, finding, where, events = 0 },
 }: DetailProps): JSX.Element | null => {
+  const { grading } = bench;
   const { job } = grading.run!;
   const [isWhole, setWhole] = useState(false);
   const replay = useAnswer(
@@ -39,8 +41,8 @@ const Events = ({
     [isWhole, job, token],
   );
   const trace = finding?.trace ?? [];
-  const hasMore =
-    token !== undefined && events > Math.max(1, trace.filter(({ printed }) => !printed).length);
+  const traced = trace.filter(({ printed, text }) => !printed && text !== GAP).length;
+  const hasMore = token !== undefined && events > Math.max(1, traced);
   if (trace.length === 0 && !hasMore) return null;
   return (
     <>
@@ -53,7 +55,10 @@ const Events = ({
         )}
       </div>
       {isWhole && <Awaiting answer={replay}>Replaying …</Awaiting>}
-      <Trace events={replay.value?.events ?? trace} />
+      <Trace
+        events={replay.value?.events ?? trace}
+        linkTo={(source) => <Source bench={bench} source={source} mainFile={where?.file} />}
+      />
     </>
   );
 };

@@ -1,9 +1,10 @@
 /**
- * Two parts of the workbench's checks pane: the labelled lines of a verdict, and the button that leads to a line of the
- * graded code.
+ * Small parts of the workbench's checks pane: the labelled lines of a verdict, and the buttons that lead to a line of
+ * the graded code.
  */
 import { Fragment, type JSX } from 'preact';
 import type { SourceLine } from '../../../harness/grading/result.ts';
+import { sourceText } from '../../../harness/verdict/sources.ts';
 import type { BenchProps } from '../bench-context.ts';
 
 /** A fact without a text is left out. */
@@ -29,11 +30,30 @@ export const Where = ({
   bench,
   where,
 }: BenchProps & { readonly where: SourceLine }): JSX.Element => {
-  const { file, symbol = '', or = [] } = where;
+  const { file, symbol = '', or = [], isLineUnknown } = where;
   const line = bench.lineNow(where) ?? where.line;
   return (
-    <button class="place" title="Go to this line" onClick={() => bench.goTo({ file, line })}>
-      {`${file}:${line} ${[symbol, ...or].join(' or ')}`}
+    <button
+      class="place"
+      title={isLineUnknown ? `Go to ${symbol}` : 'Go to this line'}
+      onClick={() => bench.goTo({ file, line })}
+    >
+      {`${file}${isLineUnknown ? '' : `:${line}`} ${[symbol, ...or].join(' or ')}`}
+    </button>
+  );
+};
+
+interface SourceProps extends BenchProps {
+  readonly source: SourceLine;
+  readonly mainFile: string | undefined;
+}
+
+/** The line that took an action of a trace. Its number follows the learner's edits. */
+export const Source = ({ bench, source, mainFile }: SourceProps): JSX.Element => {
+  const now = { file: source.file, line: bench.lineNow(source) ?? source.line };
+  return (
+    <button class="place" title="Go to this line" onClick={() => bench.goTo(now)}>
+      {sourceText(now, mainFile)}
     </button>
   );
 };

@@ -23,7 +23,8 @@ export const Hints = ({
   check,
   children,
 }: HintsProps): JSX.Element => {
-  const { id, finding, help } = check;
+  const { finding, help } = check;
+  const id = finding?.explainedBy ?? check.id;
   const specific = hintsForFailure(lesson, id, { ...check, ...finding });
   const general = lesson.checks.find((each) => each.id === id)?.hints ?? [];
   const hints = help.some(({ kind }) => kind === 'hint')

@@ -44,7 +44,8 @@ export const TextPane = ({ bench, tab }: BenchProps & { readonly tab: TextTab })
   const steps = useRef<HTMLElement>(null);
   const [linked, setLinked] = useState<{ readonly id: string } | undefined>(undefined);
   const progress = site.learner.progressOf(lab);
-  const current = currentOf(lesson, { ...progress, red: grading.held ?? progress.red });
+  const red = grading.held ?? progress.explainedBy ?? progress.red;
+  const current = currentOf(lesson, { ...progress, red });
   const wantsChapter = useRef(false);
   wantsChapter.current ||= tab === 'Chapter';
   const chapter = useAnswer(

@@ -64,8 +64,12 @@ const neededIn = (
   ]);
 };
 
-/** The story of a run that is shown. */
-export const storyOf = (world: World, detail: Detail = 'needed'): Story => {
+/** The story of a run that is shown. It also has the turns that begin with the events whose indexes are in `keptAt`. */
+export const storyOf = (
+  world: World,
+  detail: Detail = 'needed',
+  keptAt: ReadonlySet<number> = new Set(),
+): Story => {
   const { nodes, endsInTurn } = world;
   const plain = turnsOf(nodes.events);
   const all = withChanges(world, plain, detail === 'all').filter(
@@ -79,11 +83,11 @@ export const storyOf = (world: World, detail: Detail = 'needed'): Story => {
     turn.cause?.on === 'start' && !has(turn, 'send', 'emit', 'crash', 'print') && !isLast(turn);
   const isIdle = (turn: Turn): boolean =>
     turn.cause?.on === 'timer' && turn.effects.length === 0 && !isLast(turn);
-  const told = all.filter((turn) => !isPlainStart(turn) && !isIdle(turn));
+  const told = all.filter((turn) => !isPlainStart(turn) && (!isIdle(turn) || keptAt.has(turn.at)));
   const needed = neededIn(told, endsInTurn, detail === 'early');
   const seen = new Set<string>();
   const isShown = (turn: Turn): boolean => {
-    if (needed.has(turn)) return true;
+    if (needed.has(turn) || keptAt.has(turn.at)) return true;
     if (seen.size >= OPTIONAL_TURNS_MAX) return false;
     const { node, cause, effects } = turn;
     const words = [cause && causeText(node, cause), ...effects.map(effectText)].join();

@@ -1,0 +1,58 @@
+/** Leads from a failing run of the learner's code to its cause: the short trace, the source lines, and the faults. */
+import type { Finding } from '#checkpoint';
+import type { World } from '#reference/sim/protocol/world.ts';
+import type { Cluster } from './cluster.ts';
+import { disturbancesIn, type Disturbances } from './fitting-task.ts';
+import { gossipTraceOf } from './gossip-trace.ts';
+import { linesOf, plainLines, type Line } from './lines.ts';
+import { needsOf } from './needed.ts';
+import { withRanks } from './short-trace.ts';
+import { stacksOf, type PackedLine } from './stacks.ts';
+import { traceOf } from './trace.ts';
+
+/** A failing run, as the child sends it to the grader. */
+export interface Explanation {
+  readonly finding: Finding & { readonly trace: readonly PackedLine[] };
+  readonly lines: readonly PackedLine[];
+  /** The stack traces that the lines refer to. */
+  readonly stacks: readonly string[];
+  readonly disturbances: Disturbances;
+}
+
+/**
+ * The line of the action that a crash has prevented, if the run has only one such crash. That action often comes too
+ * late. No other event of a run points to the mistake reliably, because a wrong comparison or merge takes no action.
+ */
+const cutOffIn = (lines: readonly Line[]): Line | undefined => {
+  const cutOff = lines.filter(({ on, actions = [] }) => on === 'crash' && actions.length > 0);
+  return cutOff.length === 1 ? cutOff[0] : undefined;
+};
+
+/** @param drive takes the steps of the run again, in another world. */
+export const explanationOf = (
+  world: World,
+  cluster: Cluster,
+  finding: Finding,
+  drive: (world: World) => void,
+): Explanation => {
+  const node = finding.about?.node;
+  const needs = needsOf(world, finding, cluster.gossips);
+  const keptAt = new Set(needs.events.map(({ at }) => at));
+  const lines = withRanks(linesOf(world, node, keptAt), needs);
+  const trace = (cluster.gossips ? gossipTraceOf : traceOf)(world, lines, node, needs);
+  const { texts, indexesOf } = stacksOf(world, drive, lines);
+  const packed = (chosen: readonly Line[]): readonly PackedLine[] =>
+    plainLines(world, chosen).map((line, at) => {
+      const stackIndexes = indexesOf(chosen[at]!);
+      return stackIndexes.length > 0 ? { ...line, stackIndexes } : line;
+    });
+  // A law that names a function knows better, and so does the stack trace of an error.
+  const cutOff = finding.place?.isLineUnknown ? cutOffIn(lines) : undefined;
+  const stack = cutOff && texts[indexesOf(cutOff)[0] ?? -1];
+  return {
+    finding: { ...(stack !== undefined && { stack }), ...finding, trace: packed(trace) },
+    lines: packed(lines),
+    stacks: texts,
+    disturbances: disturbancesIn(world),
+  };
+};

@@ -1,0 +1,63 @@
+/**
+ * Captures the stack traces of the actions in a failing run, from which the grader finds the learner's source lines.
+ * The run is played once more for this, so that a run that passes pays nothing.
+ */
+import type { TraceLine } from '#checkpoint';
+import { World } from '#reference/sim/protocol/world.ts';
+import { quietly } from '../world/hearing.ts';
+import { hasCall, type Line } from './lines.ts';
+
+/** The learner's frame comes right after those of the host. Deeper frames would only make equal stacks differ. */
+const FRAMES_MAX = 12;
+
+/** A line whose stack traces are indexes into one list, because thousands of lines share a few stack traces. */
+export interface PackedLine extends TraceLine {
+  readonly stackIndexes?: readonly number[];
+}
+
+/** The distinct stack traces of a run, and their indexes for the actions of a line. */
+export interface Stacks {
+  readonly texts: readonly string[];
+  readonly indexesOf: (line: Pick<Line, 'actions'>) => readonly number[];
+}
+
+/** Repeats the run of `failed` with `drive`, up to the last action of these lines. */
+export const stacksOf = (
+  failed: World,
+  drive: (world: World) => void,
+  lines: readonly Pick<Line, 'actions'>[],
+): Stacks => {
+  // The repetition has no events for views and prints, so actions are matched by their count.
+  let count = 0;
+  const counts = failed.nodes.events.map(({ what }) => (hasCall(what) ? count++ : count));
+  const numbersOf = ({ actions = [] }: Pick<Line, 'actions'>): number[] =>
+    actions.map(({ turnAt, place }) => counts[turnAt]! + place);
+  const wanted = new Set(lines.flatMap(numbersOf));
+  const indexes = new Map<number, number>();
+  const texts = new Map<string, number>();
+
+  const invariants = { 'a stack is missing': () => indexes.size < wanted.size };
+  const protocol = { ...failed.subject.protocol, invariants, always: {}, eventually: {} };
+  const world = new World({ ...failed.subject, protocol }, failed.seed);
+  let number = -1;
+  world.nodes.onAction = () => {
+    if (!wanted.has(++number)) return;
+    const text = (new Error().stack ?? '').split('\n', FRAMES_MAX).join('\n');
+    if (!texts.has(text)) texts.set(text, texts.size);
+    indexes.set(number, texts.get(text)!);
+  };
+  quietly(() => world.play(drive));
+  return {
+    texts: [...texts.keys()],
+    indexesOf: (line) => [...new Set(numbersOf(line).flatMap((each) => indexes.get(each) ?? []))],
+  };
+};
+
+/** Gives each line its own stack traces, as the grader expects them. */
+export const unpacked = (
+  lines: readonly PackedLine[] = [],
+  stacks: readonly string[] = [],
+): readonly TraceLine[] =>
+  lines.map(({ stackIndexes, ...line }) =>
+    stackIndexes ? { ...line, stacks: stackIndexes.map((index) => stacks[index]!) } : line,
+  );
