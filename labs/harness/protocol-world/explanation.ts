@@ -19,16 +19,19 @@ export interface Explanation {
   readonly disturbances: Disturbances;
 }
 
-/**
- * The line of the action that a crash has prevented, if the run has only one such crash. That action often comes too
- * late. No other event of a run points to the mistake reliably, because a wrong comparison or merge takes no action.
- */
-const cutOffIn = (lines: readonly Line[]): Line | undefined => {
-  const cutOff = lines.filter(({ on, actions = [] }) => on === 'crash' && actions.length > 0);
-  return cutOff.length === 1 ? cutOff[0] : undefined;
+/** The last event of the row of losses that begins at this event, or else this event. */
+const lastLossFrom = ({ nodes: { events } }: World, at: number): number => {
+  let last = at;
+  while (events[last]!.what.on === 'lose' && events[last + 1]?.what.on === 'lose') last++;
+  return last;
 };
 
-/** @param drive takes the steps of the run again, in another world. */
+/**
+ * The finding names a source line only if a crash has cut off one store, because that store usually comes too late. No
+ * other event points to the mistake reliably: a wrong comparison or merge takes no action.
+ *
+ * @param drive takes the steps of the run again, in another world.
+ */
 export const explanationOf = (
   world: World,
   cluster: Cluster,
@@ -37,20 +40,19 @@ export const explanationOf = (
 ): Explanation => {
   const node = finding.about?.node;
   const needs = needsOf(world, finding, cluster.gossips);
-  const keptAt = new Set(needs.events.map(({ at }) => at));
+  const keptAt = new Set(needs.events.flatMap(({ at }) => [at, lastLossFrom(world, at)]));
   const lines = withRanks(linesOf(world, node, keptAt), needs);
   const trace = (cluster.gossips ? gossipTraceOf : traceOf)(world, lines, node, needs);
-  const { texts, indexesOf } = stacksOf(world, drive, lines);
+  const { texts, lostStores, indexesOf } = stacksOf(world, drive, lines);
   const packed = (chosen: readonly Line[]): readonly PackedLine[] =>
     plainLines(world, chosen).map((line, at) => {
       const stackIndexes = indexesOf(chosen[at]!);
       return stackIndexes.length > 0 ? { ...line, stackIndexes } : line;
     });
   // A law that names a function knows better, and so does the stack trace of an error.
-  const cutOff = finding.place?.isLineUnknown ? cutOffIn(lines) : undefined;
-  const stack = cutOff && texts[indexesOf(cutOff)[0] ?? -1];
+  const hasCause = finding.place?.isLineUnknown && lostStores.length === 1;
   return {
-    finding: { ...(stack !== undefined && { stack }), ...finding, trace: packed(trace) },
+    finding: { ...(hasCause && { stack: lostStores[0]! }), ...finding, trace: packed(trace) },
     lines: packed(lines),
     stacks: texts,
     disturbances: disturbancesIn(world),

@@ -16,6 +16,9 @@ import { withJoinedLosses } from './trace.ts';
 
 const FAULTS: readonly Line['on'][] = ['stop', 'restart', 'lose'];
 
+/** An update with a longer change is shown by its answer, because a verdict would cut off the request at the end. */
+const CHANGE_LENGTH_MAX = 110;
+
 /** A line with its rank. If there are too many lines, those with the lowest ranks stay. */
 type Ranked = readonly [line: Line, rank: number];
 
@@ -54,7 +57,8 @@ const rankedOf = (world: World, lines: readonly Line[], node: string | undefined
       const isLast = world.nodes.history.some(
         ({ last, invokedAt }) => last && invokedAt === turn.at,
       );
-      return isLast ? [] : [[text === undefined ? line : { ...changing('answer'), text }, STORY]];
+      const isPlain = text === undefined || text.length > CHANGE_LENGTH_MAX;
+      return isLast ? [] : [[isPlain ? line : { ...changing('answer'), text }, STORY]];
     }
     if (on !== 'receive' && on !== 'copy')
       return line.rank === undefined ? [] : [[withChangesOnly(line), STORY]];

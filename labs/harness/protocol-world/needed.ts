@@ -28,12 +28,12 @@ export interface Needs {
   readonly isFiller: (turn: Turn) => boolean;
 }
 
-/** All of a few items, or else the first and the last two. Preferred items come first, and hide the others. */
+/** All of a few items, or else the first and the last. Among many items, the preferred ones hide the others. */
 const fewOf = <Item>(items: readonly Item[], isPreferred?: (item: Item) => boolean): Item[] => {
   const preferred = isPreferred ? items.filter(isPreferred) : [];
   if (items.length <= FEW) return [...new Set([...preferred, ...items.toReversed()])];
   const pool = preferred.length > 0 ? preferred : items;
-  return [...new Set([pool[0]!, ...pool.slice(-2).reverse()])];
+  return pool.length <= FEW && preferred.length > 0 ? pool : [...new Set([pool[0]!, pool.at(-1)!])];
 };
 
 /**
@@ -65,15 +65,30 @@ const decisiveIn = (turns: readonly Turn[]): ReadonlySet<Turn> => {
   return new Set(turns.filter(isDecisive));
 };
 
+/** The first crash and restart of a node after a decisive turn. Only these can undo what that turn has promised. */
+const riskyIn = (turns: readonly Turn[], decisive: ReadonlySet<Turn>): ReadonlySet<Turn> => {
+  const changed = new Set<string>();
+  return new Set(
+    turns.filter((turn) => {
+      if (turn.cause?.on === 'restart') return changed.delete(turn.node);
+      if (decisive.has(turn)) changed.add(turn.node);
+      return turn.cause?.on === 'stop' && changed.has(turn.node);
+    }),
+  );
+};
+
 /**
  * The timers that do more than repeat a message without result. A timer without any action counts while its node has an
- * open request, because the node may have given up on a peer.
+ * open request, because the node may have given up on a peer. In the final `calm`, where timers only make up for the
+ * faults, a timer must change a disk or answer.
  */
 const timersIn = (
-  { nodes: { history } }: World,
+  { nodes: { history }, steps }: World,
   turns: readonly Turn[],
   decisive: ReadonlySet<Turn>,
 ): Turn[] => {
+  const endsCalm = steps.at(-1)?.verb === 'calm';
+  const calmAt = (endsCalm && turns.findLast(({ cause }) => cause?.on === 'calm')?.at) || Infinity;
   const causes = new Set([...decisive].map(({ cause }) => messageIn(cause)?.turnAt));
   const lastTypes = new Map<string, string>();
   const isWaiting = ({ node, at }: Turn): boolean =>
@@ -84,7 +99,8 @@ const timersIn = (
     const [sent, before] = [sentIn(turn).at(-1), lastTypes.get(turn.node)];
     if (sent) lastTypes.set(turn.node, typeOf(sent.body));
     if (turn.cause?.on !== 'timer') return false;
-    if (decisive.has(turn) || causes.has(turn.at)) return true;
+    if (decisive.has(turn) || turn.at > calmAt) return decisive.has(turn);
+    if (causes.has(turn.at)) return true;
     return sent ? lastTypes.get(turn.node) !== before : isWaiting(turn);
   });
 };
@@ -119,11 +135,12 @@ const lossesIn = (
 
 /** The requests that explain the failure, the most important first. `causes` has the origins of the needed faults. */
 const callsIn = (
-  { nodes: { history } }: World,
+  { nodes: { history }, endsInTurn }: World,
   { expected, because }: Finding,
   causes: readonly (number | undefined)[],
 ): ProtocolCall[] => {
   const asked = history.filter(({ last }) => !last);
+  const latest = endsInTurn && history.at(-1) === asked.at(-1) ? asked.splice(-1) : [];
   const words = new Set(`${expected} ${because}`.split(/[\s,"]+/));
   const isNamed = (call: ProtocolCall): boolean =>
     argumentsOf(call).length > 0 && argumentsOf(call).every((value) => words.has(value));
@@ -132,6 +149,7 @@ const callsIn = (
       ...history.filter(({ response, crashed }) => !response && !crashed).slice(0, 1),
       ...fewOf(asked.filter(isNamed)).slice(0, 2),
       ...causes.flatMap((at) => asked.filter(({ invokedAt }) => invokedAt === at)),
+      ...latest,
       ...fewOf(asked),
     ]),
   ];
@@ -143,10 +161,11 @@ export const needsOf = (world: World, finding: Finding, gossips = false): Needs 
   const [origins, decisive] = [originsOf(turns), decisiveIn(turns)];
   const isDecisive = (turn: Turn): boolean => decisive.has(turn);
   const causedBy = (on: Line['on']): Turn[] => turns.filter(({ cause }) => cause?.on === on);
-  const ranked = (on: Line['on'], all: readonly Turn[]): Needed[] =>
-    fewOf(all, isDecisive).map(({ at }, rank) => ({ at, on, rank }));
+  const ranked = (on: Line['on'], all: readonly Turn[], preferred = decisive): Needed[] =>
+    fewOf(all, (turn) => preferred.has(turn)).map(({ at }, rank) => ({ at, on, rank }));
 
   const losses = lossesIn(world, turns, origins);
+  const risky = riskyIn(turns, decisive);
   const crashes = turns.filter((turn) => has(turn, 'crash'));
   const timers = gossips ? causedBy('timer').filter(isDecisive) : timersIn(world, turns, decisive);
   const messages = [...ranked('copy', causedBy('copy')), ...ranked('lose', losses)];
@@ -163,15 +182,19 @@ export const needsOf = (world: World, finding: Finding, gossips = false): Needs 
       .filter((call) => !call.last && !calls.includes(call))
       .map(({ invokedAt }) => invokedAt),
   );
+  const isFiller = ({ at }: Turn): boolean => fillers.has(origins.get(at));
   return {
     events: [
       ...requests,
       ...messages,
       ...ranked('crash', crashes),
-      ...ranked('stop', causedBy('stop')),
-      ...ranked('restart', causedBy('restart')),
-      ...ranked('timer', timers),
+      ...ranked('stop', causedBy('stop'), risky),
+      ...ranked('restart', causedBy('restart'), risky),
+      ...ranked(
+        'timer',
+        timers.filter((turn) => isDecisive(turn) || !isFiller(turn)),
+      ),
     ],
-    isFiller: ({ at }) => fillers.has(origins.get(at)),
+    isFiller,
   };
 };

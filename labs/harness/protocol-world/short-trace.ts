@@ -41,6 +41,9 @@ const withJoinedRestarts = (lines: readonly Line[]): readonly Line[] => {
   });
 };
 
+/** The `input` of a verdict shows these events too. So they are left out first, and need no dots. */
+const isInInput = ({ on }: Line): boolean => on === 'request' || on === 'calm';
+
 /**
  * Keeps the needed lines, then the other lines of their turns, and then those with the lowest `orderOf`. From the first
  * of these on, what the code has printed stays too, and three dots stand for lines that are left out.
@@ -58,7 +61,9 @@ export const shortTraceOf = (
     .filter((line) => rankOf(line) < Infinity)
     .sort((a, b) => rankOf(a) - rankOf(b));
   const turns = new Set(needed.map(({ turn }) => turn));
-  const others = events.toSorted((a, b) => orderOf(a) - orderOf(b));
+  const others = events.toSorted(
+    (a, b) => Number(isInInput(a)) - Number(isInInput(b)) || orderOf(a) - orderOf(b),
+  );
   const best = new Set([
     ...needed,
     ...others.filter(({ turn }) => turns.has(turn)),
@@ -68,6 +73,7 @@ export const shortTraceOf = (
   const firstAt = kept.size < events.length ? lines.findIndex((line) => kept.has(line)) : 0;
   return lines
     .slice(firstAt)
+    .filter((line) => kept.has(line) || !isInInput(line))
     .map((line): Line => {
       if (!line.printed && !kept.has(line)) return { on: 'skip', text: GAP };
       return needed.includes(line) ? { ...line, isNeeded: true } : line;

@@ -18,6 +18,8 @@ export interface PackedLine extends TraceLine {
 /** The distinct stack traces of a run, and their indexes for the actions of a line. */
 export interface Stacks {
   readonly texts: readonly string[];
+  /** The distinct stack traces of the first store that each crash has cut off. */
+  readonly lostStores: readonly string[];
   readonly indexesOf: (line: Pick<Line, 'actions'>) => readonly number[];
 }
 
@@ -39,16 +41,29 @@ export const stacksOf = (
   const invariants = { 'a stack is missing': () => indexes.size < wanted.size };
   const protocol = { ...failed.subject.protocol, invariants, always: {}, eventually: {} };
   const world = new World({ ...failed.subject, protocol }, failed.seed);
-  let number = -1;
-  world.nodes.onAction = () => {
-    if (!wanted.has(++number)) return;
+  const lostStores = new Set<string>();
+  let [number, wasLive, hasLostStore] = [-1, true, false];
+  world.nodes.onAction = (on, isLive) => {
+    // After a crash the handler runs on, but only its next action has an event.
+    const hasEvent = isLive || wasLive;
+    wasLive = isLive;
+    if (isLive) hasLostStore = false;
+    const isWanted = hasEvent && wanted.has(++number);
+    const isLostStore = !isLive && on === 'store' && !hasLostStore;
+    if (!isWanted && !isLostStore) return;
     const text = (new Error().stack ?? '').split('\n', FRAMES_MAX).join('\n');
+    if (isLostStore) {
+      lostStores.add(text);
+      hasLostStore = true;
+    }
+    if (!isWanted) return;
     if (!texts.has(text)) texts.set(text, texts.size);
     indexes.set(number, texts.get(text)!);
   };
   quietly(() => world.play(drive));
   return {
     texts: [...texts.keys()],
+    lostStores: [...lostStores],
     indexesOf: (line) => [...new Set(numbersOf(line).flatMap((each) => indexes.get(each) ?? []))],
   };
 };

@@ -58,7 +58,10 @@ const shortened = (lines: readonly Line[]): readonly Line[] => {
 };
 
 /** Joins losses in a row. They are counted in the run, because a long run has no line for some of them. */
-export const withJoinedLosses = ({ nodes }: World, lines: readonly Line[]): readonly Line[] => {
+export const withJoinedLosses = ({ nodes }: World, all: readonly Line[]): readonly Line[] => {
+  const lines = all.filter(
+    ({ turn }, at) => turn || all[at - 1]?.on !== 'lose' || all[at + 1]?.on !== 'lose',
+  );
   let first = 0;
   return lines.flatMap((line, at) => {
     if (line.on !== 'lose') return line;
@@ -125,8 +128,8 @@ const tellingLines = (
 };
 
 /**
- * The trace of a verdict about code. Besides the needed lines, it has the latest ones. The start of an
- * answered request and the end of the faults come last, because `input` shows them too.
+ * The trace of a verdict about code. Besides the needed lines, it has the latest ones, but a crash that
+ * the failure does not need comes last.
  *
  * @param node the node that the finding is about.
  */
@@ -137,7 +140,7 @@ export const traceOf = (
   needs: Needs,
 ): readonly Line[] =>
   shortTraceOf(tellingLines(world, lines, node), needs, ({ on, turn }) =>
-    on === 'request' || on === 'calm' ? 1 : -(turn?.at ?? 0),
+    on === 'stop' || on === 'restart' ? 1 : -(turn?.at ?? 0),
   );
 
 /** The trace of a question, whose few steps the learner has written: the latest lines that explain the failure. */

@@ -59,8 +59,8 @@ export class Nodes {
   hasClockViews = false;
   nowMs = 0;
   trap: Trap | undefined;
-  /** Is called from a node's code for each action that happens, and for the first one that a crash prevents. */
-  onAction: (() => void) | undefined;
+  /** Is called from a node's code for each action that it asks for, also after a crash, when it is no longer live. */
+  onAction: ((on: Action['on'], isLive: boolean) => void) | undefined;
 
   private readonly protocol: Protocol;
   private readonly seed: number;
@@ -272,7 +272,7 @@ export class Nodes {
       throw new Misuse(`takes more than ${ACTIONS_MAX} actions in one handler`);
     const isTrapped = isLive && turn.done.length > 0 && this.trap?.(member, turn.done, intent.on);
     turn.done.push(intent.on);
-    if (isLive || (turn.crash && !turn.crash.prevented)) this.onAction?.();
+    this.onAction?.(intent.on, isLive);
     if (isLive && !isTrapped) perform();
     else if (turn.crash) turn.crash.prevented ??= intent;
     if (isTrapped || (isLive && --member.actionsLeft <= 0))

@@ -2,7 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { feedback } from '#labs/harness/commands/verdict/feedback.ts';
 import { firstOpen } from '#labs/harness/verdict/verdict.ts';
-import { eventLines } from '#labs/harness/commands/verdict/trace.ts';
+import { FULL_ROOM } from '#labs/harness/commands/verdict/room.ts';
+import { eventLines, traceIn } from '#labs/harness/commands/verdict/trace.ts';
 import { fitTerminal, paintFor, plain, wrap } from '#labs/harness/context/layout.ts';
 import { replayLines } from '#labs/harness/commands/replay.ts';
 import { typeLines } from '#labs/harness/commands/verdict/types.ts';
@@ -123,6 +124,25 @@ describe('feedback', () => {
       `  >  ${text}`,
       '     <- first bad event',
     ]);
+  });
+
+  it('keeps the source lines of an event that is cut, and names any file but the main one', () => {
+    const sources = [
+      { file: 'set.ts', line: 7 },
+      { file: 'util.ts', line: 3 },
+    ];
+    expect(eventLines([{ text: 'ben stores '.repeat(20), sources }], plain, 1, 'set.ts')).toEqual([
+      expect.stringMatching(/^ +ben stores .* \.\.\. \(line 7, util\.ts:3\)$/),
+    ]);
+  });
+
+  it('keeps the events that a failure needs, however little room there is', () => {
+    const trace = [
+      { text: 'ben crashes', isNeeded: true },
+      { text: 'ann stores 5' },
+      { text: 'ben reads 0', isNeeded: true, bad: true },
+    ];
+    expect(traceIn(trace, { ...FULL_ROOM, events: 1 })).toEqual(trace.with(1, { text: '...' }));
   });
 
   it('shows of a talk without end how it begins, the marked line, and that more follows', () => {

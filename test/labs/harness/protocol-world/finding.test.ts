@@ -34,7 +34,7 @@ it('names only the client if no replica has taken part', () => {
 it('names only the role that throws', () => {
   const replica = () => ({ receive: (_, message) => message.no.field });
   const { finding } = runOf('ask ann read, release', { replica });
-  expect(finding.place).toEqual({ file: 'register.ts', symbol: 'replica' });
+  expect(finding.place).toEqual({ file: 'register.ts', symbol: 'replica', isLineUnknown: true });
   expect(finding.stack).toContain('finding.test.ts');
 });
 
