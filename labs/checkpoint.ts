@@ -96,8 +96,10 @@ export interface Finding {
   readonly call?: string;
   /** The place that the learner should look at. The default is the check's `place`. */
   readonly place?: Place;
-  /** The stack trace of the cause. If it has a line of the code under test, that line is shown instead of `place`. */
+  /** The stack trace of an error. If it has a line of the code under test, that line is shown instead of `place`. */
   readonly stack?: string;
+  /** The stack trace of an action within `place` that is the likely cause. Its line is shown as the line of `place`. */
+  readonly causeStack?: string;
   /** The things to mark in the picture, if the finding is about a run of nodes. */
   readonly about?: About;
   /** The id of another check whose hints and step fit this failure better. The points are not affected. */

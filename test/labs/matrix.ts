@@ -315,17 +315,20 @@ export const describeMatrix = (number: string): void => {
       );
 
       it('has a headline of one line, and a place that is there', options, async () => {
-        const { finding } = await killOf(lab, mutant);
+        const { finding, where: found } = await killOf(lab, mutant);
         expect(finding?.headline.length ?? 0).toBeLessThanOrEqual(90);
         const where =
-          /^ {5}where {5}(?<file>\S+):(?<line>\d+) {2}(?<symbol>\w+)(?: or \w+)*$/m.exec(
+          /^ {5}where {5}(?<file>[^\s:]+)(?::(?<line>\d+))? {2}(?<symbol>\w+)(?: or \w+)*$/m.exec(
             (await linesOf(lab, mutant)).join('\n'),
           )!.groups!;
         expect(where['file']).toMatch(new RegExp(`^${folderOf(lab)}/\\w+\\.ts$`));
-        const line = edited(lab, mutant, where['file']!).split('\n')[Number(where['line']) - 1];
+        expect(where['line']).toBe(found!.isLineUnknown ? undefined : String(found!.line));
+        const line = edited(lab, mutant, where['file']!).split('\n')[found!.line - 1];
         // Where the code throws, the line is that of the throw.
         const isThrown = !finding || ['throws', 'misuses-host'].includes(finding.diagnosis);
-        expect(line).toMatch(isThrown ? /\S/ : new RegExp(`\\b${where['symbol']}\\b`));
+        // If the place has no line but the verdict has one, that is a store which a crash has cut off.
+        const word = finding?.place?.isLineUnknown && where['line'] ? 'store' : where['symbol'];
+        expect(line).toMatch(isThrown ? /\S/ : new RegExp(`\\b${word}\\b`));
       });
     });
 

@@ -80,16 +80,17 @@ export const judgeReply = (code: Code, check: Check, input: unknown, reply: Repl
       try {
         const found = check.judge(input, reply.observation);
         if (!found) return { verdict: 'pass' };
-        const { stack, ...finding } = {
+        const { stack, causeStack, ...finding } = {
           ...found,
           ...(found.trace && { trace: withSources(code, found.trace) }),
         };
         const where = whereIs(code.subject, code.bundle.texts, finding.place ?? check.place);
-        const cause = stack === undefined ? undefined : code.bundle.locate(stack);
-        if (!cause) return { verdict: 'fail', finding, where };
-        // A known line settles which of several functions is meant.
-        const { or, isLineUnknown: _, ...sure } = where;
-        return { verdict: 'fail', finding, where: { ...(!or && sure), ...cause } };
+        const shown = stack ?? causeStack;
+        const at = shown === undefined ? undefined : code.bundle.locate(shown);
+        if (!at) return { verdict: 'fail', finding, where };
+        const { isLineUnknown: _, ...known } = where;
+        const line = stack === undefined ? { file: at.file, line: at.line } : at;
+        return { verdict: 'fail', finding, where: { ...known, ...line } };
       } catch (error) {
         return { verdict: 'defect', reason: oneLine(`judge throws: ${messageOf(error)}`) };
       }

@@ -1,7 +1,7 @@
 /** Leads from a failing run of the learner's code to its cause: the short trace, the source lines, and the faults. */
 import type { Finding } from '#checkpoint';
 import type { World } from '#reference/sim/protocol/world.ts';
-import type { Cluster } from './cluster.ts';
+import { roleOf, type Cluster } from './cluster.ts';
 import { disturbancesIn, type Disturbances } from './fitting-task.ts';
 import { gossipTraceOf } from './gossip-trace.ts';
 import { linesOf, plainLines, type Line } from './lines.ts';
@@ -25,6 +25,11 @@ const lastLossFrom = ({ nodes: { events } }: World, at: number): number => {
   while (events[last]!.what.on === 'lose' && events[last + 1]?.what.on === 'lose') last++;
   return last;
 };
+
+const causeOf = (cluster: Cluster, causeStack: string, node: string): Partial<Finding> => ({
+  causeStack,
+  place: { file: cluster.file, symbol: roleOf(cluster, node)!, isLineUnknown: true },
+});
 
 /**
  * The finding names a source line only if a crash has cut off one store, because that store usually comes too late. No
@@ -50,9 +55,10 @@ export const explanationOf = (
       return stackIndexes.length > 0 ? { ...line, stackIndexes } : line;
     });
   // A law that names a function knows better, and so does the stack trace of an error.
-  const hasCause = finding.place?.isLineUnknown && lostStores.length === 1;
+  const [lost, another] = finding.place?.isLineUnknown && !finding.stack ? lostStores : [];
+  const cause = lost && !another && causeOf(cluster, ...lost);
   return {
-    finding: { ...(hasCause && { stack: lostStores[0]! }), ...finding, trace: packed(trace) },
+    finding: { ...finding, ...cause, trace: packed(trace) },
     lines: packed(lines),
     stacks: texts,
     disturbances: disturbancesIn(world),

@@ -18,8 +18,8 @@ export interface PackedLine extends TraceLine {
 /** The distinct stack traces of a run, and their indexes for the actions of a line. */
 export interface Stacks {
   readonly texts: readonly string[];
-  /** The distinct stack traces of the first store that each crash has cut off. */
-  readonly lostStores: readonly string[];
+  /** The distinct stack traces of the first store that each crash has cut off, with a node of each. */
+  readonly lostStores: readonly (readonly [stack: string, node: string])[];
   readonly indexesOf: (line: Pick<Line, 'actions'>) => readonly number[];
 }
 
@@ -41,9 +41,9 @@ export const stacksOf = (
   const invariants = { 'a stack is missing': () => indexes.size < wanted.size };
   const protocol = { ...failed.subject.protocol, invariants, always: {}, eventually: {} };
   const world = new World({ ...failed.subject, protocol }, failed.seed);
-  const lostStores = new Set<string>();
+  const lostStores = new Map<string, string>();
   let [number, wasLive, hasLostStore] = [-1, true, false];
-  world.nodes.onAction = (on, isLive) => {
+  world.nodes.onAction = (node, on, isLive) => {
     // After a crash the handler runs on, but only its next action has an event.
     const hasEvent = isLive || wasLive;
     wasLive = isLive;
@@ -53,7 +53,7 @@ export const stacksOf = (
     if (!isWanted && !isLostStore) return;
     const text = (new Error().stack ?? '').split('\n', FRAMES_MAX).join('\n');
     if (isLostStore) {
-      lostStores.add(text);
+      lostStores.set(text, node);
       hasLostStore = true;
     }
     if (!isWanted) return;

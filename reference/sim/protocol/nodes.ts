@@ -60,7 +60,7 @@ export class Nodes {
   nowMs = 0;
   trap: Trap | undefined;
   /** Is called from a node's code for each action that it asks for, also after a crash, when it is no longer live. */
-  onAction: ((on: Action['on'], isLive: boolean) => void) | undefined;
+  onAction: ((node: string, on: Action['on'], isLive: boolean) => void) | undefined;
 
   private readonly protocol: Protocol;
   private readonly seed: number;
@@ -272,7 +272,7 @@ export class Nodes {
       throw new Misuse(`takes more than ${ACTIONS_MAX} actions in one handler`);
     const isTrapped = isLive && turn.done.length > 0 && this.trap?.(member, turn.done, intent.on);
     turn.done.push(intent.on);
-    this.onAction?.(intent.on, isLive);
+    this.onAction?.(member.name, intent.on, isLive);
     if (isLive && !isTrapped) perform();
     else if (turn.crash) turn.crash.prevented ??= intent;
     if (isTrapped || (isLive && --member.actionsLeft <= 0))

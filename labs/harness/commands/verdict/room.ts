@@ -19,8 +19,10 @@ export const rowsOf = (lines: readonly string[]): number =>
 
 /** The most that a verdict shows of each part. */
 export interface Room {
-  /** Events of the trace. The first bad one and those that the failure needs are always shown. */
+  /** Events of the trace. The first bad one is always among them. */
   readonly events: number;
+  /** Events that the failure needs. They are shown even if they are more than `events`. */
+  readonly needed: number;
   /** Lines that the code printed in the shown check. */
   readonly prints: number;
   /** Other checks of which a printed line is shown. */
@@ -40,6 +42,7 @@ export interface Room {
 
 export const FULL_ROOM: Room = {
   events: 8,
+  needed: Infinity,
   prints: 4,
   otherPrints: 3,
   remarks: Infinity,
@@ -48,7 +51,7 @@ export const FULL_ROOM: Room = {
   hasLists: true,
 };
 
-/** Each fold adds to those before it. Events are left out before any sentence is cut. */
+/** Each fold adds to those before it. Events are left out before any sentence is cut, but needed events last of all. */
 const FOLDS: readonly Partial<Room>[] = [
   { otherPrints: 1 },
   { remarks: 0 },
@@ -66,6 +69,7 @@ const FOLDS: readonly Partial<Room>[] = [
   { hasLists: false },
   { fieldLines: wideLines(1) },
   { prints: 0 },
+  ...[6, 5, 4, 3, 2, 0].map((needed) => ({ needed })),
 ];
 
 /** The largest room in which the lines take at most `rowsMax` rows, or else the smallest room. */

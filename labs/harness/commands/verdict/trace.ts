@@ -71,15 +71,15 @@ export const traceIn = (trace: readonly TraceLine[], room: Room): readonly Trace
   const end = events.findIndex(({ bad }) => bad) + 1 || events.length;
   const start = Math.max(0, end - room.events);
   const prints = trace.filter(({ printed }) => printed);
-  const needed = events.filter(({ isNeeded }) => isNeeded);
-  const nearest = events.slice(start, start + room.events).toReversed();
-  const shown = [...new Set([...needed, ...nearest])].slice(
-    0,
-    Math.max(room.events, needed.length),
-  );
+  const needed = events.filter(({ isNeeded }) => isNeeded).reverse();
+  const nearest = events.slice(start, start + room.events).reverse();
+  const count = Math.max(room.events, Math.min(room.needed, needed.length));
+  const shown = [
+    ...new Set([...events.filter(({ bad }) => bad).slice(0, 1), ...needed, ...nearest]),
+  ].slice(0, count);
   const kept = new Set([...shown, ...prints.slice(Math.max(0, prints.length - room.prints))]);
   return trace
-    .filter((line) => kept.has(line) || (!line.printed && Math.max(room.events, needed.length) > 1))
+    .filter((line) => kept.has(line) || (!line.printed && count > 1))
     .map((line) => (kept.has(line) ? line : { text: GAP }))
     .filter(({ text }, index, lines) => text !== GAP || lines[index - 1]?.text !== GAP);
 };

@@ -32,7 +32,7 @@ const Where = ({ where }: { readonly where: string | undefined }) => {
   return (
     <p class="where">
       Look at{' '}
-      {showLine ? (
+      {showLine && line !== undefined ? (
         <button type="button" onClick={() => showLine({ file, line: Number(line) })}>
           {place}
         </button>

@@ -136,7 +136,7 @@ describe('feedback', () => {
     ]);
   });
 
-  it('keeps the events that a failure needs, however little room there is', () => {
+  it('keeps the events that a failure needs, when others are left out', () => {
     const trace = [
       { text: 'ben crashes', isNeeded: true },
       { text: 'ann stores 5' },

@@ -11,6 +11,7 @@ import { openGrader } from '#labs/harness/commands/verdict/open-grader.ts';
 import { subjectOf } from '#labs/harness/context/places.ts';
 import { solutionOf, stubOf } from '#labs/harness/matrix/subjects.ts';
 import { hints, hintsByDiagnosis } from '#labs/lab-02-frames/hints.ts';
+import { hints as ofRegister } from '#labs/lab-16-register/hints.ts';
 import { openContext, type TestContext } from './context.ts';
 
 const LAB = findLab('02')!;
@@ -136,4 +137,18 @@ it('prefers the hints for a function to those for a check, and needs neither', a
 it('goes on from the state of an earlier release', async () => {
   context.state.update(LAB.name, { verdicts: { '02.2': 'fail' }, hints: { '02.2': 1 } });
   expect(await ask()).toMatch(/^02\.2 .* hint 2\/3 /);
+});
+
+it('gives the hints of the check that fits a failure, and names no line that is unknown', async () => {
+  const lab = findLab('16')!;
+  restoreMissing(context.places, lab);
+  const solution = readFileSync(join(solutionOf(lab), 'register.ts'), 'utf8');
+  const withoutQuorum = solution.replace('2 * replies.size <= replicas.length', 'false');
+  writeFileSync(join(context.places.learners(lab), 'register.ts'), withoutQuorum);
+  const subject = subjectOf(context.places, lab, undefined);
+  const grading = { lab, subject, seed: '1', ownSeed: '1', debug: false, check: '16.5' };
+  await gradeLab(grading, context, true, openGrader);
+  const text = await ask('16.5', false, lab);
+  expect(text).toContain(`16.5 The history is not linearizable hint 1/3 ${ofRegister['16.3']![0]}`);
+  expect(text).toContain('register.ts client or replica');
 });

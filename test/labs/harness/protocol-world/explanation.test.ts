@@ -113,12 +113,13 @@ describe('stack traces', () => {
     expect(stacksOf('s1 stores')).toEqual([expect.stringContaining('storesLate')]);
     expect(stacksOf('s2 crashes')).toEqual([expect.stringContaining('sendsNothingNew')]);
     expect(stacksOf('ben answers')).toEqual([expect.stringContaining('register.ts')]);
-    expect(finding.stack).toContain('storesLate');
+    expect(finding.causeStack).toContain('storesLate');
+    expect(finding.place.symbol).toBe('replica');
   });
 
   it('name no cause without such a crash', () => {
     const { finding } = explained(LOST, { replica: forgetful });
-    expect(finding.stack).toBeUndefined();
+    expect(finding.causeStack).toBeUndefined();
     expect(finding.place.isLineUnknown).toBe(true);
   });
 

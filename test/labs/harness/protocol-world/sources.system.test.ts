@@ -27,7 +27,7 @@ it('shows source lines without stack traces, and the step that fits a run withou
       file: 'register.ts',
       line: storeLine,
     });
-  expect(JSON.stringify([result, replayed])).not.toMatch(/stack|parts-under-test/);
+  expect(JSON.stringify([result, replayed])).not.toMatch(/stack|parts-under-test/i);
   expect(check.where).toMatchObject({ line: expect.any(Number), isLineUnknown: true });
   expect(explainCheck(check, lab).step.number).toBe(2);
   expect(resultSchema.parse(result)).toEqual(result);
