@@ -2,7 +2,7 @@
 import type { Finding } from '#checkpoint';
 import type { World } from '#reference/sim/protocol/world.ts';
 import { roleOf, type Cluster } from './cluster.ts';
-import { disturbancesIn, type Disturbances } from './fitting-task.ts';
+import { disturbancesIn, type Disturbances } from './disturbances.ts';
 import { gossipTraceOf } from './gossip-trace.ts';
 import { linesOf, plainLines, type Line } from './lines.ts';
 import { needsOf } from './needed.ts';

@@ -21,7 +21,7 @@ export interface Line extends TraceLine {
   readonly turn?: Turn;
   /** The effect, if the line is about a store. */
   readonly stored?: DescribedEffect;
-  /** The actions that the text names. `place` counts the actions of a turn from 0, with the one that a crash prevents. */
+  /** The actions that the text names. `place` counts a turn's actions from 0, also one that a crash prevents. */
   readonly actions?: readonly { readonly turnAt: number; readonly place: number }[];
   /** If the failure needs this line, its rank among the needed lines of its kind. */
   readonly rank?: number;

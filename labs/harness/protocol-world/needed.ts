@@ -32,8 +32,7 @@ export interface Needs {
 const fewOf = <Item>(items: readonly Item[], isPreferred?: (item: Item) => boolean): Item[] => {
   const preferred = isPreferred ? items.filter(isPreferred) : [];
   if (items.length <= FEW) return [...new Set([...preferred, ...items.toReversed()])];
-  const pool = preferred.length > 0 ? preferred : items;
-  return pool.length <= FEW && preferred.length > 0 ? pool : [...new Set([pool[0]!, pool.at(-1)!])];
+  return preferred.length > 0 ? fewOf(preferred) : [items[0]!, items.at(-1)!];
 };
 
 /**

@@ -28,12 +28,12 @@ export const joinedRank = (lines: readonly Line[]): Pick<Line, 'rank'> => {
 
 /** Joins a crash and the restart that follows it directly. */
 const withJoinedRestarts = (lines: readonly Line[]): readonly Line[] => {
-  const isPair = (at: number): boolean =>
-    lines[at]?.on === 'stop' &&
-    lines[at + 1]?.on === 'restart' &&
-    lines[at]!.turn!.at + 1 === lines[at + 1]!.turn!.at &&
-    lines[at]!.turn!.node === lines[at + 1]!.turn!.node &&
-    lines[at]!.atMs === lines[at + 1]!.atMs;
+  const isPair = (at: number): boolean => {
+    const [stop, restart] = [lines[at], lines[at + 1]];
+    if (stop?.on !== 'stop' || restart?.on !== 'restart') return false;
+    const [first, second] = [stop.turn!, restart.turn!];
+    return first.at + 1 === second.at && first.node === second.node && first.atMs === second.atMs;
+  };
   return lines.flatMap((line, at) => {
     if (!isPair(at - 1)) return isPair(at) ? [] : line;
     const text = line.text.replace(' restarts', ' crashes and restarts');

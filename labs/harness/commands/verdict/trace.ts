@@ -20,7 +20,7 @@ export const withMark = (
     : [...lines, ' '.repeat(indent) + mark.trim()];
 };
 
-/** Wraps a text and its source lines. If that takes more than `linesMax` lines, the text is cut, and the sources stay. */
+/** Wraps a text and its source lines. Beyond `linesMax` lines, the text is cut, and the sources stay. */
 const withSources = (
   lead: string,
   text: string,

@@ -72,7 +72,8 @@ describe('the short trace', () => {
 
   it('has, of many restarts, the one after a store', () => {
     const idle = times(5, 'stop s1, restart s1');
-    const line = `${idle}, ask ann write 5, exchange ann s2 s3, stop s2, restart s2, ${idle}, ask ben read, exchange ben s1 s2`;
+    const write = 'ask ann write 5, exchange ann s2 s3, stop s2, restart s2';
+    const line = `${idle}, ${write}, ${idle}, ask ben read, exchange ben s1 s2`;
     expect(neededIn(explained(line, { replica: forgetful }))).toEqual([
       'ann answers "write 5" with ok',
       's2 crashes and restarts',
