@@ -38,6 +38,10 @@ export const hints: Hints = {
 };
 
 export const hintsByDiagnosis: HintsByDiagnosis = {
+  'inherited-name': [
+    'The same run works with milk. What does a plain object have under the key "constructor", before you put anything there?',
+    'Use a Map or a Set for items, or ask with Object.hasOwn. An object from a message or from the disk inherits such keys too.',
+  ],
   waits: [
     'What is your replica waiting for? It may be cut off from all others.',
     'A replica answers from its own state. The others learn of an update later.',

@@ -3,7 +3,7 @@
  * as they are, and then with a final `calm`, the step that ends all faults.
  */
 import type { Check } from '#checkpoint';
-import type { Observed } from '../protocol-world/checks.ts';
+import type { Observed } from '../protocol-world/observe.ts';
 import { namesIn, operationsOf, roleOf, type Cluster } from '../protocol-world/cluster.ts';
 import type { Scripted } from '../protocol-world/inputs.ts';
 import { withNumbers, type Operation } from '../protocol-world/operations.ts';

@@ -7,8 +7,10 @@
  *   inputs.ts, search.ts       scenes and random runs as the inputs of a check
  *   stretch.ts, long-run.ts    long waits, long histories and restarts, and how they are played
  *   smaller.ts                 shrinking
- *   run.ts, subject.ts         one run of the learner's code
+ *   observe.ts                 one run of the learner's code, with run.ts and subject.ts
  *   finding.ts                 the report of a failure, with lines.ts, trace.ts, gossip-trace.ts and stores.ts
+ *   explanation.ts             what leads to its cause, with needed.ts, short-trace.ts, stacks.ts and disturbances.ts
+ *   fitting-task.ts            the task whose hints fit a failure
  *   own.ts                     the learner's own schedules, and `play`
  *   witness.ts                 schedules as the answer to a question
  *
@@ -22,14 +24,11 @@ import {
   type Figure,
   type Finding,
   type Goal,
-  type Parts,
 } from '#checkpoint';
-import type { ProtocolFault, ProtocolNode } from '#contracts/protocol.ts';
-import type { World } from '#reference/sim/protocol/world.ts';
+import type { ProtocolFault } from '#contracts/protocol.ts';
 import { counted } from '#reference/terminal/printable.ts';
-import { quietly } from '../world/hearing.ts';
 import type { Cluster, Law } from './cluster.ts';
-import { findingOf, LawDefect } from './finding.ts';
+import { fittingTask } from './fitting-task.ts';
 import {
   sceneInputs,
   scheduleIn,
@@ -38,14 +37,11 @@ import {
   writtenInputs,
   type Input,
   type Scene,
-  type Scripted,
-  type Searched,
 } from './inputs.ts';
-import { playLongRun } from './long-run.ts';
-import { costsOf, play, playQuietly, type Costs, type Run } from './run.ts';
-import { lineOf, whyTooLongToPlay, type Schedule } from './schedule.ts';
-import { findingIn, scheduleOf } from './search.ts';
-import { subjectOf, type CodeOf } from './subject.ts';
+import { observe, type Observed } from './observe.ts';
+import type { Costs } from './run.ts';
+import { lineOf, whyTooLongToPlay } from './schedule.ts';
+import { unpacked } from './stacks.ts';
 
 /**
  * The number of the first random run. Most runs with a number below 100 are tiny. The scenes already cover such short
@@ -87,60 +83,6 @@ export interface Task extends Pick<
   };
 }
 
-/**
- * The observation of one input. A scene with `isQuiet` that passes, and a random run that is not shown, have no trace.
- */
-export interface Observed extends Partial<Run> {
-  /** The steps of a random run that is shown. */
-  readonly schedule?: Schedule;
-  readonly failsControl?: boolean;
-  /** Whether a stretched scene was too much work, so that only its beginning was judged. */
-  readonly isCutShort?: boolean;
-  /** What a law has thrown. */
-  readonly defect?: string;
-}
-
-const observeScripted = (cluster: Cluster, codeOf: CodeOf, input: Scripted): Observed => {
-  const quiet = (schedule: Schedule): World =>
-    playQuietly(cluster, subjectOf(cluster, codeOf), schedule);
-  if (input.isStretched && input.isQuiet) {
-    const { world, isCutShort } = playLongRun(cluster, codeOf, input);
-    const finding = findingOf(world, cluster);
-    if (!finding) return isCutShort ? { isCutShort } : {};
-    if (input.isUntraced) return { finding };
-  } else if (input.isQuiet || input.isMeasured) {
-    const world = quiet(input);
-    if (!world.broken && !world.isUndecided) return input.isQuiet ? {} : { costs: costsOf(world) };
-  }
-  const run = play(cluster, codeOf, input, input.isByHand);
-  if (!run.finding || !input.control) return run;
-  return { ...run, failsControl: quiet(input.control).broken !== undefined };
-};
-
-const observeSearched = (cluster: Cluster, codeOf: CodeOf, input: Searched): Observed => {
-  if (!input.isShown) {
-    const finding = findingIn(cluster, codeOf, input);
-    return finding ? { finding } : {};
-  }
-  const schedule = scheduleOf(cluster, codeOf, input);
-  return { ...play(cluster, codeOf, schedule), schedule };
-};
-
-const observe = (clusters: readonly Cluster[], load: () => Parts, input: Input): Observed => {
-  const cluster = clusters.find(({ name }) => name === input.cluster)!;
-  // Each start of a node gets a copy of the code, as a process would.
-  const codeOf: CodeOf = (role) =>
-    quietly(load)[cluster.file.replace(/\.ts$/, '')]![role] as ProtocolNode;
-  try {
-    return 'run' in input
-      ? observeSearched(cluster, codeOf, input)
-      : observeScripted(cluster, codeOf, input);
-  } catch (error) {
-    if (error instanceof LawDefect) return { defect: error.message };
-    throw error;
-  }
-};
-
 /** A task is about the files that its scenes play, and so about their clusters. Without scenes, it is about all. */
 const clustersOf = (clusters: readonly Cluster[], scenes: readonly Scene[]): readonly Cluster[] => {
   const named = new Set(sceneInputs(clusters, scenes).map(({ cluster }) => cluster));
@@ -156,6 +98,7 @@ export const checkOf = (
   declared: readonly Cluster[],
   { scenes, stretched = [], search, eventually, about, goal, figure, ...stated }: Task,
   earlier: readonly Task[] = [],
+  tasks: readonly Task[] = earlier,
 ): Check => {
   const clusters = declared.map((cluster) => ({ ...cluster, ...(eventually && { eventually }) }));
   const { faults = [], runs = 0 } = search ?? {};
@@ -167,7 +110,7 @@ export const checkOf = (
   const [symbol, ...or] = Object.keys(roles) as [string];
   return check<Input, Observed>({
     ...stated,
-    place: { file, symbol, ...(or.length > 0 && { or }) },
+    place: { file, symbol, ...(or.length > 0 && { or }), isLineUnknown: true },
     inputs({ random }) {
       const seed = random.integer(1_000_000);
       return [
@@ -180,9 +123,17 @@ export const checkOf = (
       ];
     },
     observe: (parts, input, _others, load = () => parts) => observe(clusters, load, input),
-    judge(input, { finding, schedule, defect }): Finding | undefined {
+    judge(input, { finding, schedule, defect, stacks, disturbances }): Finding | undefined {
       if (defect !== undefined) throw new Error(defect);
-      return finding && { ...finding, input: inputText(schedule ?? input) };
+      if (!finding) return undefined;
+      const id =
+        disturbances && fittingTask(clusters, tasks, stated.id, input.cluster, disturbances);
+      return {
+        ...finding,
+        input: inputText(schedule ?? input),
+        ...(finding.trace && { trace: unpacked(finding.trace, stacks) }),
+        ...(id !== undefined && id !== stated.id && { explainedBy: id }),
+      };
     },
     causes({ input, observation: { failsControl, finding } = {} }) {
       const isOther = failsControl !== undefined && about && finding?.diagnosis !== about;
@@ -202,7 +153,7 @@ export const checkOf = (
     },
     written,
     inputText,
-    describe: (_, { lines = [] }) => lines,
+    describe: (_, { lines, stacks }) => unpacked(lines, stacks),
     recording: (_, { recording }) => recording!,
     proves(count, observations) {
       const cut = observations.filter(({ isCutShort }) => isCutShort).length;
@@ -227,4 +178,5 @@ export const checkOf = (
 export const protocolChecks = (
   clusters: readonly Cluster[],
   tasks: readonly Task[],
-): readonly Check[] => tasks.map((task, place) => checkOf(clusters, task, tasks.slice(0, place)));
+): readonly Check[] =>
+  tasks.map((task, place) => checkOf(clusters, task, tasks.slice(0, place), tasks));

@@ -13,7 +13,7 @@ import { subjectOf, type CodeOf } from './subject.ts';
  * The work after which a run is cut short, so that it fits into the time of one input. A node's state can grow with
  * each request, so a turn costs 1 for each request of the schedule, and `TURN_WORK` more.
  */
-const [WORK_MAX, TURN_WORK] = [1_000_000, 30];
+const [WORK_MAX, TURN_WORK] = [600_000, 30];
 
 const CUT_SHORT = new Error('the run is cut short');
 

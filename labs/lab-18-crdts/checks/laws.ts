@@ -1,6 +1,6 @@
 /**
- * The laws (properties) of lab 18 (CRDTs). Each has only one diagnosis, because shrinking preserves the diagnosis, and
- * a shorter run can have another headline.
+ * The laws (properties) of lab 18 (CRDTs). Wrong reads share one diagnosis, because shrinking preserves the diagnosis,
+ * and a shorter run can have another headline. Only an item such as `constructor` has its own.
  */
 import type { Finding } from '#checkpoint';
 import type { ProtocolCall } from '#contracts/protocol.ts';
@@ -201,7 +201,7 @@ export const addWins: Law = ({ history, mayKnow }) => {
     const items = new Set(read.response!.output as readonly string[]);
     for (const item of new Set([...named, ...items])) {
       const finding = (items.has(item) ? whyNotWith : whyNotWithout)(item, read);
-      if (finding) return finding;
+      if (finding) return item in {} ? { ...finding, diagnosis: 'inherited-name' } : finding;
     }
   }
   return undefined;

@@ -121,6 +121,7 @@ const inReplicas: readonly Mutant[] = [
         '[...new Set(liveTags().map((tag) => state.added[tag]!))]',
         'liveTags().map((tag) => state.added[tag]).filter(function (item) { return !this[item] && (this[item] = true); }, {})',
       ),
+      { diagnosis: 'inherited-name' },
     ],
     [
       'keeps-last-tombstones',
