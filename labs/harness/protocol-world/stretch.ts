@@ -16,6 +16,8 @@ export interface Story {
   readonly after?: string;
 }
 
+const PAUSE = 'wait 0.1';
+
 /** Words that every object has already, that look like other values, or that begin like `constructor`. */
 const AWKWARD_NAMES = ['constructor', 'length', 'undefined', 'null', 'con'];
 /** A falsy number, a negative one, and one of which three overflow 32 bits. */
@@ -60,6 +62,19 @@ export const withLongHistory = ({ before, during, after }: Story, times = 100): 
   joined(before, repeated(times, wordsIn(during)), after),
   joined(before, 'wait 3600', during, after),
 ];
+
+/**
+ * The scene, with 100 ms around each delivery. Without that time, nothing would happen in it to nodes that send or reply
+ * only from a timer, and they would pass it whatever their mistake.
+ */
+export const withPauses = (scene: Scene): Scene =>
+  joined(
+    ...wordsIn(withoutControl(scene)).map((step) => {
+      const [, verb, nodes] = /^(round|exchange) (.*)/.exec(step) ?? [];
+      if (verb) return repeated(verb === 'round' ? 2 : 5, [PAUSE, `round ${nodes}`]);
+      return /^(?:pass|twice|copy) /.test(step) ? joined(PAUSE, step, PAUSE) : step;
+    }),
+  );
 
 /** One scene for each point and each of these nodes, in which that node restarts there. */
 export const withRestarts = (story: Story, nodes: readonly string[]): Scene[] =>

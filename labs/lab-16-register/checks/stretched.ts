@@ -9,11 +9,12 @@ import {
   withCrashes,
   withLongHistory,
   withLongWaits,
+  withPauses,
   withRestarts,
   withRestartsThroughout,
   type Story,
 } from '#labs/harness/protocol-world/stretch.ts';
-import { among, BEGUN, inTurn, OVERLAP, reads, WRITTEN } from './scenes.ts';
+import { among, BEGUN, CRASHES, inTurn, OLD_NEWS, OVERLAP, reads, WRITTEN } from './scenes.ts';
 
 const THREE = ['s1', 's2', 's3'];
 
@@ -71,8 +72,8 @@ export const LONG_OVERLAP: readonly Scene[] = [
   ),
 ];
 
-/** All that s1 and s2 have ever sent to ben arrives again. */
-const ALL_REPLIES = 'copy s1 ben all, copy s2 ben all';
+/** All that the replicas have ever sent to ben arrives again. */
+const ALL_REPLIES = THREE.map((name) => `copy ${name} ben all`).join(', ');
 const STALE_READ = `${inTurn('ann write 5')}, ask ben read, ${ALL_REPLIES}, release`;
 const UNFINISHED_WRITE = `ask ben write 5, round ben s1 s2, ${ALL_REPLIES}, ${reads('s1 s2')}, calm`;
 
@@ -105,13 +106,31 @@ const LATE_REPLIES: readonly Story[] = [
 ];
 
 export const LONG_OLD_NEWS: readonly Scene[] = [
-  ...withLongHistory({ before: inTurn('ben read'), during: inTurn('ben read'), after: STALE_READ }),
+  // So many reads have more rounds than one byte can count.
+  ...withLongHistory(
+    { before: inTurn('ben read'), during: inTurn('ben read'), after: STALE_READ },
+    130,
+  ),
   ...withLongHistory({
     before: inTurn('ann write 4'),
     during: inTurn('ben write 7'),
     after: `${THREE.map((name) => `copy ann ${name} all`).join(', ')}, ${reads('s1 s2')}, ${UNFINISHED_WRITE}`,
   }),
   ...LATE_REPLIES.flatMap((story) => withLongWaits(story, ['ann'])),
+  ...[...new Set([...OVERLAP, ...OLD_NEWS])].map(withPauses),
+  // Two tied writes reach s2 at one moment, so that it may handle them as one batch.
+  ...[
+    ['ann', 'ben'],
+    ['ben', 'ann'],
+  ].map(([first, last]) =>
+    [
+      withPauses(
+        `ask ${first} write 7, round ${first} s2 s3, ask ${last} write 5, round ${last} s1 s2`,
+      ),
+      `wait 0.1, round ${first} s2, round ${last} s2, wait 0.1, pass s2 ${first}, pass s2 ${last}`,
+      withPauses(`exchange ${first} s3, exchange ${last} s1, ${reads('s1 s2', 's2 s3')}`),
+    ].join(', '),
+  ),
 ];
 
 /** s2 misses the 7, and then gets a newer write of the value that it has. s3 has only the 7. */
@@ -158,6 +177,11 @@ export const LONG_CRASHES: readonly Scene[] = [
     ...withRestarts(writesTwice(quorums), ['ann']),
     ...withCrashes(writesTwice(quorums), 'ann', 9),
   ]),
+  // ann finds her own unfinished write.
+  `${BEGUN}, round ann s1, drop ann, ${restart('ann')}, ${among('ann read', 's1 s2')}, ${reads('s2 s3')}`,
+  // A replica that stores only so often has not stored the second of two quick writes.
+  `${inTurn('ann write 5', 'ann write 7')}, ${restart(...THREE)}, drop ann, calm`,
+  ...CRASHES.map(withPauses),
   // The ids of a long life must differ from those of the next lives.
   ...withLongHistory({
     before: inTurn('ben read'),

@@ -6,13 +6,16 @@ import type { Scene } from '#labs/harness/protocol-world/inputs.ts';
 import {
   atEachPoint,
   restart,
+  withCrashes,
   withLongHistory,
   withLongWaits,
+  withPauses,
   withRestarts,
   withRestartsThroughout,
   type Story,
 } from '#labs/harness/protocol-world/stretch.ts';
 import { SHARDS } from './clusters.ts';
+import { OVERLAP } from './scenes.ts';
 import { alone, bothWays, DECIDED, DOOMED, IN_DOUBT, NODES, PAID, PAY, times } from './stories.ts';
 
 /** The messages of a payment arrive one by one, until only the hill lacks the decision. */
@@ -73,6 +76,8 @@ export const LONG_OVERLAP: readonly Scene[] = [
     // A shard with three open reads gets no last read, which could wake a read that it has forgotten.
     ...atEachPoint(WITHIN_A_SHARD, times(3, 'ask valley read ben')),
     ...atEachPoint(PAYMENT, times(3, 'ask hill read dora')),
+    // All that c1 and the valley have told each other arrives again, while the hill is cut off.
+    ...atEachPoint(PAYMENT, 'copy c1 valley all, copy valley c1 all, drop hill'),
     // A lock holds however long the decision takes, against reads and against payments that wait.
     ...withLongWaits(
       { before: HILL_IN_DOUBT, during: 'ask hill read dora', after: `${READS}, calm` },
@@ -93,6 +98,7 @@ export const LONG_OVERLAP: readonly Scene[] = [
       after: 'drop hill, calm',
     }),
   ]),
+  ...OVERLAP.filter((scene) => /\b(?:pass|round) /.test(scene)).map(withPauses),
 ];
 
 /** The same payment is made twice. */
@@ -113,6 +119,15 @@ export const LONG_CRASHES: readonly Scene[] = [
   ...RESTARTS,
   ...bothWays([
     ...withRestarts({ ...PAYMENT, after: `release, ${ALL_AGAIN}, calm` }, NODES),
+    ...withCrashes(
+      {
+        before: 'ask c1 pay ann dora 11, wait 0.1',
+        during: 'round c1 valley, release',
+        after: 'calm',
+      },
+      'c1',
+      4,
+    ),
     `${withRestartsThroughout(`${TWICE}, ${ALL_AGAIN}`, SHARDS)}, calm`,
     `${withRestartsThroughout(`${DOOMED}, ${ONE_BY_ONE}, release, ${ALL_AGAIN}`, SHARDS)}, calm`,
     ...withManyPayments({
@@ -131,6 +146,10 @@ export const LONG_CRASHES: readonly Scene[] = [
 export const LONG_RECOVERY: readonly Scene[] = [
   ...ORPHANED,
   ...RESTARTS,
+  // A payment is aborted while it waits at a lock.
+  ...bothWays([
+    `${DECIDED}, ask c2 pay ann dora 2, exchange c2 valley hill, ${restart('c2')}, exchange c2 valley hill, calm, ${alone('c1 pay dora ann 3')}`,
+  ]),
   ...bothWays(
     withRestarts({ ...PAYMENT, after: `drop c1, calm, ${alone('c1 pay dora ann 3')}` }, NODES),
   ),

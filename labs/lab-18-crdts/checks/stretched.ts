@@ -29,6 +29,8 @@ export const LONG_COUNTS = ofCounter([
   }),
   // Equal sums can come from different updates.
   'ask ann add 5, ask ben add 5, ask cleo add 5, calm',
+  // Two updates have one time, and only the first is fetched.
+  'wait 5, ask ann add 5, exchange ann ben cleo, ask ann add 2, calm',
   // The first update arrives after all others.
   `ask ann add 5, repeat 100 (ask ann add 1; pass ann ben 2), ${calmAfter(101)}`,
   ...withAwkwardValues(
@@ -47,9 +49,11 @@ export const LONG_REMOVES: readonly Scene[] = [
   ),
   ...withLongHistory({
     before: REMOVED,
-    during: 'ask ben add eggs, ask ben remove eggs',
+    during: 'ask ben add eggs, ask ben remove eggs, round ben cleo, round ben cleo',
     after: `${ALL_AGAIN}, ${calmAfter(201)}`,
   }),
+  // cleo gets a remove of two adds before one of them.
+  `ask ben add milk, ${REMOVED}, ${meet('ben', 'cleo')}, calm`,
   // The first tag can still be removed after the tenth, which begins like it.
   'ask ann add milk, calm, repeat 12 (ask ann add eggs), ask ann remove eggs, ask ann remove milk, calm',
   // All replicas know of the remove by the time that the add arrives again.
@@ -82,6 +86,10 @@ const faultsFor = (first: string, undo: string, other: string, last: string): re
     during: `ask ann ${other}`,
     after: `ask ann ${last}, drop ann, ${restart('ann')}, ${calmAfter(102)}`,
   }),
+  // The others reach ann for a long time, and all her replies are lost.
+  `ask ann ${first}, wait 50, repeat 100 (pass ben ann), repeat 100 (pass cleo ann), drop ann, calm`,
+  // ben crashes right after he has confirmed an update to both of the others.
+  `ask ann ${first}, ${meet('ann', 'cleo')}, wait 2, release, ${restart('ben')}, calm`,
   // ben gets only the later updates, whether he is sent them or asks for them.
   `ask ann ${first}, repeat 100 (ask ann ${other}), ask ann ${last}, wait 2, pass ben ann, repeat 50 (lose ann ben), round ann ben, ${calmAfter(102)}`,
   // A message that was made for ben as he was before his crash arrives after it.

@@ -67,7 +67,7 @@ export const TASKS: readonly Task[] = [
     law: 'An add stays unless a remove has observed it',
     points: 22,
     scenes: ADDS,
-    stretched: [[...WORKLOAD, calmAfter(10 * SECONDS)].join(', '), ...LONG_ADDS],
+    stretched: [...LONG_ADDS, [...WORKLOAD, calmAfter(10 * SECONDS)].join(', ')],
     search: { faults: ['duplicate'], runs: 50 },
     figure: { schedules: [[...WORKLOAD, 'calm'].join(', ')], of: figureOf },
   },

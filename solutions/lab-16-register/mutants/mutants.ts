@@ -217,7 +217,11 @@ export const mutants: readonly Mutant[] = [
         ...edit('let rounds = 0;', 'let [rounds, again] = [0, () => {}];'),
       ],
     ],
-    ['ids-wrap', 'No reply is a hundred rounds late.', edit('${++rounds}', '${++rounds % 128}')],
+    [
+      'ids-wrap',
+      'One byte is enough for the number of a round.',
+      edit('${++rounds}', '${++rounds % 256}'),
+    ],
   ]),
   ...killedBy('16.5', [
     [

@@ -167,8 +167,8 @@ const inReplicas: readonly Mutant[] = [
     ],
     [
       'short-random-tags',
-      'A thousand tags are enough.',
-      set(NEW_TAG, 'String(Math.floor(host.random() * 1_000))'),
+      'Two random digits make a tag unique.',
+      set(NEW_TAG, 'String(Math.floor(host.random() * 100))'),
     ],
   ]),
   ...killedBy('18.4', [

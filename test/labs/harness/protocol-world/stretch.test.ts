@@ -10,6 +10,7 @@ import {
   withCrashes,
   withLongHistory,
   withLongWaits,
+  withPauses,
   withRestarts,
   withRestartsThroughout,
 } from '#labs/harness/protocol-world/stretch.ts';
@@ -42,6 +43,12 @@ describe('a story', () => {
     expect(withCrashes(story, 's1', 2)).toEqual(['A, trip s1 1, B, C, D', 'A, trip s1 2, B, C, D']);
     expect(withRestartsThroughout('A, [B|C]', ['s1'])).toBe(
       'A, stop s1, restart s1, B, stop s1, restart s1',
+    );
+  });
+
+  it('gets pauses around its deliveries', () => {
+    expect(withPauses('ask ann read, round ann s1, [copy s1 ann]')).toBe(
+      'ask ann read, repeat 2 (wait 0.1; round ann s1), wait 0.1, copy s1 ann, wait 0.1',
     );
   });
 
