@@ -58,10 +58,13 @@ const NO_ORDER: Cause = {
   because: 'each payment that commits changes both balances at one moment',
 };
 
+/** With this key, checking a history takes half the time, so that a long random run can be shrunk. */
+const QUICK_BANK = { ...BANK, key: JSON.stringify };
+
 /** A conflict or a timeout can abort any payment, so aborted payments are not compared with the single bank. */
 export const isOneBank: Law = ({ history }) => {
   const counted = history.filter((call) => !isAborted(call));
-  const wrong = firstWrongAnswer(BANK, counted, () => BALANCES);
+  const wrong = firstWrongAnswer(QUICK_BANK, counted, () => BALANCES);
   if (!wrong) return undefined;
   const { culprit, right } = wrong;
   const { node, input, response } = culprit;

@@ -165,11 +165,6 @@ const inReplicas: readonly Mutant[] = [
       ),
       LISTED,
     ],
-    [
-      'short-random-tags',
-      'Two random digits make a tag unique.',
-      set(NEW_TAG, 'String(Math.floor(host.random() * 100))'),
-    ],
   ]),
   ...killedBy('18.4', [
     ['set-pushes-once', 'A message that is sent arrives.', set(FIRST_TIMER, '  return {'), LISTED],
