@@ -38,7 +38,8 @@ export const atEachPoint = ({ before, during, after }: Story, inserted: string):
 
 /**
  * At each point, 50 s pass before the rest arrives. In a further scene three hours pass at the last point, which is more
- * than a thousand retries. All that the `cutOff` nodes send or should receive in that time is lost.
+ * than a thousand retries. All that the `cutOff` nodes send or should receive in that time is lost, and
+ * they get 2 s to send again.
  */
 export const withLongWaits = (story: Story, cutOff: readonly string[] = []): Scene[] => [
   ...atEachPoint(story, 'wait 50'),

@@ -90,9 +90,9 @@ const sumsOf = (
   known: readonly ProtocolCall[],
   optional: readonly ProtocolCall[],
 ): ReadonlySet<number> | undefined => {
-  const sums = new Set([sum(known.map(amountOf))]);
+  let sums = new Set([sum(known.map(amountOf))]);
   for (const amount of optional.map(amountOf)) {
-    for (const before of [...sums]) sums.add(before + amount);
+    sums = sums.union(new Set(sums.values().map((before) => before + amount)));
     if (sums.size > SUMS_MAX) return undefined;
   }
   return sums;

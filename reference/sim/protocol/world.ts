@@ -334,11 +334,13 @@ export class World {
   private deliverAll(eventsMax: number): void {
     const { events, waiting } = this.nodes;
     const { allowsImmediateRetries } = this.subject;
-    while (waiting.length > 0 && !(allowsImmediateRetries && events.length > eventsMax))
+    while (waiting.length > 0) {
+      if (allowsImmediateRetries && events.length > eventsMax) return;
       for (const message of waiting.splice(0)) {
         if (!allowsImmediateRetries && events.length > eventsMax) throw endlessEcho();
         this.carry('pass', message);
       }
+    }
   }
 
   private noteViews(): void {

@@ -38,7 +38,11 @@ describe('a calm whose messages cause each other', () => {
     const { finding, costs } = runOf(DEADLOCK, retriesAtOnce);
     expect([finding, costs.answerMs[0]]).toEqual([undefined, 2_000]);
     const strict = { ...CLUSTERS[0], allowsImmediateRetries: false };
-    const run = play(strict, (role) => retriesAtOnce[role], scheduleIn(CLUSTERS, DEADLOCK));
+    const run = play(
+      strict,
+      (role) => ({ ...retriesAtOnce })[role],
+      scheduleIn(CLUSTERS, DEADLOCK),
+    );
     expect(run.finding.diagnosis).toBe('endless');
   });
 
