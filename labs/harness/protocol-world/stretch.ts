@@ -36,13 +36,16 @@ export const atEachPoint = ({ before, during, after }: Story, inserted: string):
     joined(before, ...steps.toSpliced(at + 1, 0, inserted), after),
   );
 
+/** One scene for each point, at which 50 s pass before the rest arrives. */
+export const withWaits = (story: Story): Scene[] => atEachPoint(story, 'wait 50');
+
 /**
- * At each point, 50 s pass before the rest arrives. In a further scene three hours pass at the last point, which is more
- * than a thousand retries. All that the `cutOff` nodes send or should receive in that time is lost, and
- * they get 2 s to send again.
+ * Like `withWaits`, with a further scene in which three hours pass at the last point. That is more than a thousand
+ * retries. All that the `cutOff` nodes send or should receive in that time is lost, and they get 2 s
+ * to send again.
  */
 export const withLongWaits = (story: Story, cutOff: readonly string[] = []): Scene[] => [
-  ...atEachPoint(story, 'wait 50'),
+  ...withWaits(story),
   joined(
     story.before,
     story.during,

@@ -1,7 +1,7 @@
 /** Formats the source lines of an event in a trace. */
 import type { TraceLine } from '#checkpoint';
 
-/** Returns `line 28`, or `util.ts:3` if the line is not in `mainFile`, which is the file that `where` names. */
+/** Returns `line 28`, or `FILE:3` if the line is not in `mainFile`, which is the file that `where` names. */
 export const sourceText = (
   { file, line }: NonNullable<TraceLine['sources']>[number],
   mainFile: string | undefined,

@@ -12,6 +12,7 @@ import {
   withPauses,
   withRestarts,
   withRestartsThroughout,
+  withWaits,
   type Story,
 } from '#labs/harness/protocol-world/stretch.ts';
 import { among, BEGUN, CRASHES, inTurn, OLD_NEWS, OVERLAP, reads, WRITTEN } from './scenes.ts';
@@ -29,24 +30,22 @@ const S1_BEHIND = `${among('ben write 3', 's2 s3')}, ${among('ben write 4', 's2 
 const TWO_BEHIND = `5 replicas: ${among('ben write 4', 's3 s4 s5')}`;
 
 /** ann hears from a minority only, and must not answer. No retry gets a reply, because 16.4 is about such replies. */
-const MINORITIES: readonly Story[] = [
-  { before: `${S1_BEHIND}, ask ann read`, during: 'round ann s1' },
-  { before: BEGUN, during: 'round ann s1', after: reads('s2 s3') },
-  { before: `${TWO_BEHIND}, ask ann read`, during: 'round ann s1 s2' },
-  {
+export const LONG_QUORUMS: readonly Scene[] = [
+  ...withLongWaits({ before: `${S1_BEHIND}, ask ann read`, during: 'round ann s1' }),
+  ...withLongWaits({ before: BEGUN, during: 'round ann s1', after: reads('s2 s3') }),
+  ...withWaits({ before: `${TWO_BEHIND}, ask ann read`, during: 'round ann s1 s2' }),
+  ...withWaits({
     before: '5 replicas: ask ann write 5, round ann s1 s2 s3',
     during: 'round ann s1 s2',
     after: reads('s3 s4 s5'),
-  },
+  }),
 ];
-
-export const LONG_QUORUMS: readonly Scene[] = MINORITIES.flatMap((story) => withLongWaits(story));
 
 /** Only s1 has ann's write, and ben has found it there. */
 const FOUND = `${BEGUN}, pass ann s1, stop ann, ask ben read`;
 
 export const LONG_OVERLAP: readonly Scene[] = [
-  ...withLongWaits({
+  ...withWaits({
     before: FOUND,
     during: 'round ben s1 s2',
     after: reads('s2 s3'),
@@ -78,31 +77,44 @@ const STALE_READ = `${inTurn('ann write 5')}, ask ben read, ${ALL_REPLIES}, rele
 const UNFINISHED_WRITE = `ask ben write 5, round ben s1 s2, ${ALL_REPLIES}, ${reads('s1 s2')}, calm`;
 
 /** The replies that ann waits for arrive late. She must not have gone on to her next round without them. */
-const LATE_REPLIES: readonly Story[] = [
-  { before: S1_BEHIND, during: 'ask ann read, round ann s1', after: 'exchange ann s1, calm' },
-  {
+const LATE_REPLIES: readonly Scene[] = [
+  ...withLongWaits(
+    { before: S1_BEHIND, during: 'ask ann read, round ann s1', after: 'exchange ann s1, calm' },
+    ['ann'],
+  ),
+  ...withLongWaits(
+    {
+      before: S1_BEHIND,
+      during: 'ask ann write 5, round ann s1',
+      after: 'exchange ann s1 s2, calm',
+    },
+    ['ann'],
+  ),
+  ...withWaits({
     before: 'ask ann write 5',
     during: 'round ann s1 s2',
     after: `exchange ann s1, ${reads('s2 s3')}, calm`,
-  },
-  { before: S1_BEHIND, during: 'ask ann write 5, round ann s1', after: 'exchange ann s1 s2, calm' },
-  {
+  }),
+  ...withWaits({
     before: `${TWO_BEHIND}, ask ann read`,
     during: 'round ann s1 s2',
     after: 'exchange ann s1 s2, calm',
-  },
+  }),
   // Replicas that were silent during one operation still count in the next.
-  {
+  ...withWaits({
     before: 'ask ann read',
     during: 'round ann s1',
     after: `exchange ann s1 s2, drop ann, ${S1_BEHIND}, ask ann read, exchange ann s1, calm`,
-  },
+  }),
   // A write that began again after a timeout would take effect twice.
-  {
-    before: `${BEGUN}, round ann s1, ${reads('s1 s2')}, ${among('ben write 7', 's1 s2 s3')}`,
-    during: 'drop ann',
-    after: `exchange ann s2 s3, ${reads('s2 s3')}, calm`,
-  },
+  ...withLongWaits(
+    {
+      before: `${BEGUN}, round ann s1, ${reads('s1 s2')}, ${among('ben write 7', 's1 s2 s3')}`,
+      during: 'drop ann',
+      after: `exchange ann s2 s3, ${reads('s2 s3')}, calm`,
+    },
+    ['ann'],
+  ),
 ];
 
 export const LONG_OLD_NEWS: readonly Scene[] = [
@@ -116,7 +128,7 @@ export const LONG_OLD_NEWS: readonly Scene[] = [
     during: inTurn('ben write 7'),
     after: `${THREE.map((name) => `copy ann ${name} all`).join(', ')}, ${reads('s1 s2')}, ${UNFINISHED_WRITE}`,
   }),
-  ...LATE_REPLIES.flatMap((story) => withLongWaits(story, ['ann'])),
+  ...LATE_REPLIES,
   ...[...new Set([...OVERLAP, ...OLD_NEWS])].map(withPauses),
   // Two tied writes reach s2 at one moment, so that it may handle them as one batch.
   ...[
