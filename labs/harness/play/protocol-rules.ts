@@ -41,7 +41,7 @@ const verbsOf = ({ faults, roles }: Cluster): readonly string[] => {
     stop: faults.includes('crash') || Object.values(roles).some(({ mayDie }) => mayDie),
     restart: faults.includes('crash'),
   };
-  return [HOLD, ...VERBS.filter((verb) => isPossible[verb] ?? true)];
+  return [HOLD, 'repeat', ...VERBS.filter((verb) => isPossible[verb] ?? true)];
 };
 
 export const protocolRules = (

@@ -23,7 +23,8 @@ import type { Beginning, PlayWorld } from './world.ts';
 export const BODY_BYTES_MAX = 65_536;
 /** The most steps that one schedule may have. */
 export const STEPS_MAX = 500;
-const STEP_CHARACTERS_MAX = 60;
+/** A `repeat` holds several steps in one. */
+export const STEP_CHARACTERS_MAX = 200;
 /** The most browser tabs that can be notified of saves. */
 const TABS_MAX = 16;
 

@@ -167,7 +167,16 @@ export const needsOf = (world: World, finding: Finding, gossips = false): Needs 
   const risky = riskyIn(turns, decisive);
   const crashes = turns.filter((turn) => has(turn, 'crash'));
   const timers = gossips ? causedBy('timer').filter(isDecisive) : timersIn(world, turns, decisive);
-  const messages = [...ranked('copy', causedBy('copy')), ...ranked('lose', losses)];
+  // Of many copies, those that belong to one request tell the story best.
+  const copies = causedBy('copy');
+  const story = origins.get(copies.find(isDecisive)?.at ?? -1);
+  const telling = new Set(
+    copies.filter((turn) => isDecisive(turn) && origins.get(turn.at) === story),
+  );
+  const messages = [
+    ...ranked('copy', copies, copies.length > FEW ? telling : decisive),
+    ...ranked('lose', losses),
+  ];
   const causes = messages.filter(({ rank }) => rank === 0).map(({ at }) => origins.get(at));
   const calls = callsIn(world, finding, causes);
   // An answer names its request, so one line is enough for both.

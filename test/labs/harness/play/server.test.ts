@@ -6,6 +6,7 @@ import {
   BODY_BYTES_MAX,
   type PlayServer,
   startPlayServer,
+  STEP_CHARACTERS_MAX,
   STEPS_MAX,
 } from '#labs/harness/play/server.ts';
 import type { PlayedSchedule, PlayWorld } from '#labs/harness/play/world.ts';
@@ -104,7 +105,7 @@ describe('whoever asks', () => {
     ['null', null],
     ['no steps', {}],
     ['a step that is none', { steps: [7] }],
-    ['a long step', { steps: ['x'.repeat(100)] }],
+    ['a long step', { steps: ['x'.repeat(STEP_CHARACTERS_MAX + 1)] }],
     ['too many steps', { steps: Array.from({ length: STEPS_MAX + 1 }, () => 'write ann') }],
     ['the code of somebody else', { steps: [], whose: 'yours' }],
   ])('is told what was expected instead of %s', async (_name, body) => {

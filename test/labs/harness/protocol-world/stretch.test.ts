@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { findLab } from '#labs/catalog.ts';
 import { drawFor } from '#labs/harness/grading/target.ts';
+import { STEP_CHARACTERS_MAX, STEPS_MAX } from '#labs/harness/play/server.ts';
 import { protocolChecks } from '#labs/harness/protocol-world/checks.ts';
 import { scheduleIn } from '#labs/harness/protocol-world/inputs.ts';
 import { playLongRun } from '#labs/harness/protocol-world/long-run.ts';
@@ -155,4 +156,14 @@ it.each(['16', '17', '18'])('lab %s judges the workload of its figure', async (n
   const lineOf = ({ steps }) => steps.join().replace(/calm \d+$/, 'calm');
   const judged = inputsOf(check).filter(({ steps }) => steps);
   expect(judged.map(lineOf)).toEqual(expect.arrayContaining(check.figureInputs().map(lineOf)));
+});
+
+it.each(['16', '17', '18'])('a play can begin with each scene of lab %s', async (number) => {
+  const { checks } = await findLab(number).checkpoint();
+  const scenes = checks.flatMap(inputsOf).filter(({ isStretched }) => isStretched);
+  expect(scenes.length).toBeGreaterThan(0);
+  for (const { steps } of scenes) {
+    expect(steps.length).toBeLessThan(STEPS_MAX);
+    expect(steps.filter(({ length }) => length > STEP_CHARACTERS_MAX)).toEqual([]);
+  }
 });
