@@ -46,6 +46,9 @@ const thereAndBack = (one: string, other: string, delivery: string): string =>
 /** A hundred payments lie between `before` and `after`. */
 const withManyPayments = (story: Story): Scene[] => withLongHistory(story, 50);
 
+/** Only the valley knows of the hours that cover the second payment. */
+export const LONG_VOTES: readonly Scene[] = [alone('c1 pay ben ann 5', 'c1 pay ann dora 14')];
+
 export const LONG_AT_MOST_ONCE: readonly Scene[] = [
   ...bothWays(withLongWaits(PAYMENT, SHARDS)),
   ...withLongWaits({ before: DECIDED, during: 'drop c1', after: 'calm' }, SHARDS),

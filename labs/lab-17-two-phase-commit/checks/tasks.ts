@@ -10,7 +10,13 @@ import { shardOf } from '../given.ts';
 import { MEMBERS } from './clusters.ts';
 import { answeredUnlessLocked } from './laws.ts';
 import { AT_MOST_ONCE, CRASHES, OVERLAP, RECOVERY, VOTES } from './scenes.ts';
-import { LONG_AT_MOST_ONCE, LONG_CRASHES, LONG_OVERLAP, LONG_RECOVERY } from './stretched.ts';
+import {
+  LONG_AT_MOST_ONCE,
+  LONG_CRASHES,
+  LONG_OVERLAP,
+  LONG_RECOVERY,
+  LONG_VOTES,
+} from './stretched.ts';
 
 /**
  * Reads of all accounts arrive right after the first prepares. The longest wait of a read measures how long locks are
@@ -62,6 +68,7 @@ export const TASKS: readonly Task[] = [
     law: 'A covered payment commits on both shards, another on neither',
     points: 16,
     scenes: VOTES,
+    stretched: LONG_VOTES,
   },
   {
     id: '17.2',
