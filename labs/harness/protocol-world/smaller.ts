@@ -73,9 +73,10 @@ export const smallerSchedules = ({ cluster, steps, seed }: Schedule): Schedule[]
         tidies(steps, at) || tidies(steps, at + length - 1) ? [] : [steps.toSpliced(at, length)],
       ),
   );
+  const withoutLast = steps.length > 0 ? [steps.slice(0, -1)] : [];
   return [
     ...(seed === 0 ? [] : [{ cluster, steps, seed: 0 }]),
-    ...[steps.slice(0, -1), ...folds(steps), ...cuts].map((fewer) => ({
+    ...[...withoutLast, ...folds(steps), ...cuts].map((fewer) => ({
       cluster,
       steps: fewer,
       seed,

@@ -46,6 +46,12 @@ describe('a failing scene', () => {
     expect(check.causes({ input, observation: check.observe(parts, input) })).toEqual(causes);
   });
 
+  it('is not shrunk further once it has no steps, so that its token stays short', () => {
+    const check = secondOf({ scenes: ['release'] });
+    const [empty] = check.smaller(inputsOf(check)[0]);
+    expect([empty.steps, check.smaller(empty)]).toEqual([[], []]);
+  });
+
   it('comes back from its token, also when it is shrunk', () => {
     const check = secondOf({ scenes: ['release', lost('[stop s2]')] });
     const smaller = check.smaller(inputsOf(check)[1]).at(-2);
