@@ -99,7 +99,7 @@ it('the recorded feedback shows the function that is wrong for nine of ten mutan
     return mutants.map(({ name, place, edits }) => {
       const text = texts.find((each) => each.startsWith(`${name}\n`))!;
       const [, file, named = ''] =
-        /^ {5}where {5}\S+\/(\S+):\w+ {2}(\w+(?: or \w+)*)$/m.exec(text) ?? [];
+        /^ {5}where {5}\S+\/([^\s:]+)(?::\w+)? {2}(\w+(?: or \w+)*)$/m.exec(text) ?? [];
       const symbols = named.split(' or ');
       const edited = place ? [place] : editedBy(lab, checks, edits);
       const isRight = edited.some((each) => each.file === file && symbols.includes(each.symbol));
