@@ -100,7 +100,8 @@ export const isStep = (cluster: Cluster, step: string): boolean => {
 const whyNoStep = (cluster: Cluster, step: string): string => {
   const [verb, node = ''] = step.split(' ');
   if (verb === 'repeat')
-    return `"${step}" is no step; write "repeat 10 (STEP; STEP)", with semicolons between its steps`;
+    return `"${step}" is no step; write "repeat 10 (STEP; STEP)", with semicolons between its steps and a count from 1 to ${STEPS_MAX}`;
+  if (/^calm \d+$/.test(step)) return `"${step}" is no step; a calm takes 10 to 199 s`;
   const examples = operationsOf(cluster, node).map(operationText);
   return verb === 'ask' && examples.length > 0
     ? `"${step}" is no request; ${node} takes those like ${examples.join(', ')}`

@@ -42,6 +42,9 @@ describe('a line', () => {
     ['repeat 301 (ask ann read; release)', '600 are the most'],
     ['repeat 2 (ask ann read, release)', 'with semicolons between its steps'],
     ['repeat 2 (repeat 2 (release))', 'is no step'],
+    ['repeat 1000 (release)', 'a count from 1 to 600'],
+    ['calm 5', 'a calm takes 10 to 199 s'],
+    ['calm 200', 'a calm takes 10 to 199 s'],
     ['repeat 2 (stop s9)', 'is no step'],
   ])('"%s" is refused', (line, reason) => {
     expect(readLine(CLUSTERS, line)).toContain(reason);
