@@ -377,9 +377,19 @@ export interface OwnInputs {
   ): { readonly inputs: readonly unknown[] } | { readonly line: number; readonly reason: string };
 }
 
+/** The work that the code under test may do for one input. `labs/marks.md` explains how it is counted. */
+export interface Budget {
+  /** The iterations after which a loop counts as endless, once it has also used a million steps. */
+  readonly iterations: number;
+  /** The steps of any one loop, with all that it calls. A whole input may use twice as many. */
+  readonly steps: number;
+}
+
 /** All checks of a lab or a gate. */
 export interface Checkpoint {
   readonly checks: readonly Check[];
+  /** The limit on the work for one input. Without a budget, no steps are counted, and the limit is 2 s. */
+  readonly budget?: Budget;
   /** Hints for specific diagnoses. For a failure with such a diagnosis, they replace the check's hints. */
   readonly hintsByDiagnosis?: HintsByDiagnosis;
   /** The learner's own inputs. They are graded only if the learner's folder has the input file. */

@@ -3,6 +3,7 @@
  * that started the rumor, and an old rumor that comes back.
  */
 import { withHints, type Check, type Checkpoint } from '#checkpoint';
+import { BUDGET } from '#labs/harness/checks/step-counter.ts';
 import { protocolChecks, type Task } from '#labs/harness/protocol-world/checks.ts';
 import { scheduleIn } from '#labs/harness/protocol-world/inputs.ts';
 import { ownSchedules } from '#labs/harness/protocol-world/own.ts';
@@ -77,6 +78,7 @@ const withFurtherScenes = (check: Check): Check => ({
 
 /** `laws.ts` has the nodes and the laws. */
 export const checkpoint: Checkpoint = {
+  budget: BUDGET,
   checks: withHints(hints, protocolChecks(CLUSTERS, TASKS).map(withFurtherScenes)),
   hintsByDiagnosis,
   own: ownSchedules(CLUSTERS, '00.4', 'ask ann spread friday'),

@@ -3,6 +3,7 @@
  * must be refused, and two questions.
  */
 import { withHints, type Checkpoint } from '#checkpoint';
+import { BUDGET } from '#labs/harness/checks/step-counter.ts';
 import { canonicalChecks } from './checks/canonical.ts';
 import { explainCheck } from './checks/explain.ts';
 import { nameCheck } from './checks/names.ts';
@@ -14,6 +15,7 @@ import { hints, hintsByDiagnosis } from './hints.ts';
 import * as reference from './reference.ts';
 
 export const checkpoint: Checkpoint = {
+  budget: { ...BUDGET, iterations: 2_000_000 },
   checks: withHints(hints, [
     ...canonicalChecks,
     refusalCheck,

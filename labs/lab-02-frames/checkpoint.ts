@@ -1,5 +1,6 @@
 /** Lists the checks of lab 02 (frames): writing a frame, finding frames in any chunks, and two questions. */
 import { comparison, withHints, type Checkpoint } from '#checkpoint';
+import { BUDGET } from '#labs/harness/checks/step-counter.ts';
 import { decodingChecks } from './checks/decoding.ts';
 import { endingCheck } from './checks/ending.ts';
 import { explainCheck } from './checks/explain.ts';
@@ -25,6 +26,7 @@ import { createDecoder, frame } from './reference.ts';
 const { oneFrame, severalFrames, anyCuts, ownBytes } = decodingChecks;
 
 export const checkpoint: Checkpoint = {
+  budget: { ...BUDGET, steps: 1_000_000_000 },
   checks: withHints(hints, [
     oneFrame,
     framingCheck,

@@ -3,6 +3,7 @@
  * gets, and two questions.
  */
 import { withHints, type Checkpoint } from '#checkpoint';
+import { BUDGET } from '#labs/harness/checks/step-counter.ts';
 import { create } from '#reference/layers/mailbox/core.ts';
 import { overloadCheck } from './checks/overload.ts';
 import { questionChecks } from './checks/questions.ts';
@@ -11,6 +12,7 @@ import { versus } from './checks/versus.ts';
 import { hints, hintsByDiagnosis } from './hints.ts';
 
 export const checkpoint: Checkpoint = {
+  budget: { ...BUDGET, iterations: 20_000 },
   checks: withHints(hints, [...queueChecks, overloadCheck, ...questionChecks]),
   hintsByDiagnosis,
   notCovered:

@@ -3,6 +3,7 @@
  * together, and two questions.
  */
 import { withHints, type Checkpoint } from '#checkpoint';
+import { BUDGET } from '#labs/harness/checks/step-counter.ts';
 import { classCheck } from './checks/classes.ts';
 import { crowdCheck } from './checks/crowd.ts';
 import { questionChecks } from './checks/questions.ts';
@@ -13,6 +14,7 @@ import { hints, hintsByDiagnosis } from './hints.ts';
 import * as trust from './reference.ts';
 
 export const checkpoint: Checkpoint = {
+  budget: { ...BUDGET, iterations: 20_000 },
   checks: withHints(hints, [
     ...ruleChecks,
     ...rateChecks,

@@ -3,6 +3,7 @@
  * questions.
  */
 import { withHints, type Checkpoint } from '#checkpoint';
+import { BUDGET } from '#labs/harness/checks/step-counter.ts';
 import { balanceCheck, theftCheck } from './checks/lines.ts';
 import { pastChecks } from './checks/past.ts';
 import { questionChecks } from './checks/questions.ts';
@@ -17,6 +18,7 @@ import * as ledger from './reference/ledger.ts';
 import * as past from './reference/past.ts';
 
 export const checkpoint: Checkpoint = {
+  budget: { ...BUDGET, iterations: 20_000 },
   checks: withHints(hints, [
     withSamples(sumCheck, ODD_ACCOUNT),
     balanceCheck,

@@ -3,6 +3,7 @@
  * handshake, and two questions.
  */
 import { withHints, type Checkpoint } from '#checkpoint';
+import { BUDGET } from '#labs/harness/checks/step-counter.ts';
 import { weakKeyCheck } from './checks/weak-keys.ts';
 import { didChecks } from './checks/dids.ts';
 import { explainCheck } from './checks/explain.ts';
@@ -17,6 +18,7 @@ import * as hello from './reference/hello.ts';
 import * as record from './reference/record.ts';
 
 export const checkpoint: Checkpoint = {
+  budget: BUDGET,
   checks: withHints(hints, [
     ...didChecks,
     signatureCheck,

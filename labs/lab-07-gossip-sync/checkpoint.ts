@@ -3,6 +3,7 @@
  * missing entries, and three questions.
  */
 import { withHints, type Checkpoint } from '#checkpoint';
+import { BUDGET } from '#labs/harness/checks/step-counter.ts';
 import { create as createGossip } from '#reference/layers/gossip/gossip.ts';
 import { create as createLog } from '#reference/layers/gossip/topic-log.ts';
 import * as clock from '#reference/layers/gossip/vector-clock.ts';
@@ -20,6 +21,7 @@ import { traceCheck } from './checks/trace.ts';
 import { hints, hintsByDiagnosis } from './hints.ts';
 
 export const checkpoint: Checkpoint = {
+  budget: BUDGET,
   checks: withHints(hints, [
     ...clockChecks,
     ...logChecks,

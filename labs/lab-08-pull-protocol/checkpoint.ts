@@ -3,6 +3,7 @@
  * answers to pull requests, and the cost in rounds and bytes.
  */
 import { withHints, type Checkpoint } from '#checkpoint';
+import { BUDGET } from '#labs/harness/checks/step-counter.ts';
 import { budgetCheck } from './checks/budget.ts';
 import { clockCheck } from './checks/clocks.ts';
 import { explainCheck } from './checks/explain.ts';
@@ -19,6 +20,7 @@ import * as filter from './reference/filter.ts';
 import * as pull from './reference/pull.ts';
 
 export const checkpoint: Checkpoint = {
+  budget: { ...BUDGET, iterations: 200_000 },
   checks: withHints(hints, [
     clockCheck,
     shapeCheck,

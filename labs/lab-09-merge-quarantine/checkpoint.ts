@@ -3,6 +3,7 @@
  * and two questions.
  */
 import { withHints, type Checkpoint } from '#checkpoint';
+import { BUDGET } from '#labs/harness/checks/step-counter.ts';
 import { explainCheck } from './checks/explain.ts';
 import { forkCheck } from './checks/forks.ts';
 import { inboxChecks } from './checks/inbox.ts';
@@ -17,6 +18,7 @@ import * as inbox from './reference/inbox.ts';
 import * as merge from './reference/merge.ts';
 
 export const checkpoint: Checkpoint = {
+  budget: { ...BUDGET, iterations: 20_000 },
   checks: withHints(hints, [
     forkCheck,
     orderCheck,

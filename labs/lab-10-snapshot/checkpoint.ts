@@ -3,6 +3,7 @@
  * survive a power cut.
  */
 import { withHints, type Check, type Checkpoint } from '#checkpoint';
+import { BUDGET } from '#labs/harness/checks/step-counter.ts';
 import { restartCheck } from './checks/restarts.ts';
 import { roundCheck } from './checks/bytes.ts';
 import { withCauses } from './checks/causes.ts';
@@ -24,6 +25,7 @@ const onRefusals: Check = withHistories(refusalCheck, () => LATE_REFUSALS);
 const onRestarts: Check = withHistories(restartCheck, mixedFaults);
 
 export const checkpoint: Checkpoint = {
+  budget: { ...BUDGET, iterations: 4_000_000 },
   checks: withHints(hints, [
     roundCheck,
     damageCheck,

@@ -3,6 +3,7 @@
  * questions.
  */
 import { withHints, type Checkpoint } from '#checkpoint';
+import { BUDGET } from '#labs/harness/checks/step-counter.ts';
 import * as table from '#reference/layers/discovery/table.ts';
 import { crowdChecks } from './checks/crowd.ts';
 import { currentCheck } from './checks/current.ts';
@@ -15,6 +16,7 @@ import { versus } from './checks/versus.ts';
 import { hints, hintsByDiagnosis } from './hints.ts';
 
 export const checkpoint: Checkpoint = {
+  budget: BUDGET,
   checks: withHints(hints, [
     currentCheck,
     ...sightingChecks,

@@ -3,6 +3,7 @@
  * answers to three questions.
  */
 import { withHints, type Checkpoint } from '#checkpoint';
+import { BUDGET } from '#labs/harness/checks/step-counter.ts';
 import { acceptCheck } from './checks/accepting.ts';
 import { splitCheck } from './checks/agreement.ts';
 import { certificateCheck } from './checks/certificates.ts';
@@ -19,6 +20,7 @@ import * as agent from './reference/agent.ts';
 import * as quorum from './reference/quorum.ts';
 
 export const checkpoint: Checkpoint = {
+  budget: { ...BUDGET, iterations: 40_000 },
   checks: withHints(hints, [
     quorumCheck,
     vouchCheck,

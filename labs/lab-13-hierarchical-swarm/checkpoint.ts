@@ -1,5 +1,6 @@
 /** Lists the checks of lab 13 (hierarchical swarm). They test groups, super-peers, levels, and the cost of a design. */
 import { withHints, type Checkpoint } from '#checkpoint';
+import { BUDGET } from '#labs/harness/checks/step-counter.ts';
 import { ambassadorCheck } from './checks/ambassadors.ts';
 import { farCheck } from './checks/far.ts';
 import { groupCheck } from './checks/groups.ts';
@@ -13,6 +14,7 @@ import { hints, hintsByDiagnosis } from './hints.ts';
 import * as overlay from './reference/overlay.ts';
 
 export const checkpoint: Checkpoint = {
+  budget: BUDGET,
   checks: withHints(hints, [
     groupCheck,
     ambassadorCheck,

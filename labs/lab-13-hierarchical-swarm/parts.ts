@@ -4,6 +4,7 @@
  */
 import type { Parts } from '#checkpoint';
 import { calling } from '../harness/checks/calling.ts';
+import { allowElements } from '../harness/checks/step-counter.ts';
 import type { Design, Group, Rank } from './given.ts';
 
 export interface Functions {
@@ -34,12 +35,21 @@ const isDesign = (value: unknown): boolean => {
   return isCount(size) && isCount(ambassadors);
 };
 
+/** Gives a function a budget that fits its first argument, which is a list of agents or their number. */
+const budgeted =
+  <Given extends readonly [Group | number, ...unknown[]], Result>(call: (...given: Given) => Result) =>
+  (...given: Given): Result => {
+    const [agents] = given;
+    allowElements(typeof agents === 'number' ? agents : agents.length);
+    return call(...given);
+  };
+
 /**
  * Returns the learner's functions. Each is looked up only when it is called, so a check needs only those that it tests.
  */
 export const functionsOf = (parts: Parts): Functions => ({
-  groups: calling(parts, ['overlay', 'groups'], isLevel, 'a list of groups'),
-  ambassadors: calling(parts, ['overlay', 'ambassadors'], isGroup, 'a list of agents'),
-  levels: calling(parts, ['overlay', 'levels'], isLevels, 'a list of levels, each a list of groups'),
+  groups: budgeted(calling(parts, ['overlay', 'groups'], isLevel, 'a list of groups')),
+  ambassadors: budgeted(calling(parts, ['overlay', 'ambassadors'], isGroup, 'a list of agents')),
+  levels: budgeted(calling(parts, ['overlay', 'levels'], isLevels, 'a list of levels, each a list of groups')),
   design: calling(parts, ['overlay', 'design'], isDesign, '{ size, ambassadors }, whole numbers from 1'),
 });

@@ -3,6 +3,7 @@
  * clients, and the answers to three questions.
  */
 import { withHints, type Checkpoint } from '#checkpoint';
+import { BUDGET } from '#labs/harness/checks/step-counter.ts';
 import { create as createRaft } from '#reference/layers/raft/raft.ts';
 import { create as createService } from '#reference/layers/raft/service.ts';
 import { own } from './checks/own.ts';
@@ -11,6 +12,7 @@ import { questionChecks } from './checks/questions/questions.ts';
 import { hints, hintsByDiagnosis } from './hints.ts';
 
 export const checkpoint: Checkpoint = {
+  budget: BUDGET,
   checks: withHints(hints, [...raftChecks, ...questionChecks]),
   hintsByDiagnosis,
   own,

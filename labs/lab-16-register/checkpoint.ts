@@ -3,6 +3,7 @@
  * crashes, and two questions.
  */
 import { withHints, type Checkpoint } from '#checkpoint';
+import { BUDGET } from '#labs/harness/checks/step-counter.ts';
 import { protocolChecks } from '#labs/harness/protocol-world/checks.ts';
 import { ownSchedules } from '#labs/harness/protocol-world/own.ts';
 import { CLUSTERS } from './checks/clusters.ts';
@@ -14,6 +15,7 @@ import { client, replica } from './reference.ts';
 
 /** `checks/clusters.ts` has the nodes and the laws, and `checks/tasks.ts` the scenes and searches of each check. */
 export const checkpoint: Checkpoint = {
+  budget: BUDGET,
   checks: withHints(hints, [...protocolChecks(CLUSTERS, TASKS), traceCheck, explainCheck]),
   hintsByDiagnosis,
   own: ownSchedules(CLUSTERS, '16.8', 'ask ann write 5'),

@@ -3,6 +3,7 @@
  * two questions.
  */
 import { withHints, type Checkpoint } from '#checkpoint';
+import { BUDGET } from '#labs/harness/checks/step-counter.ts';
 import { protocolChecks } from '#labs/harness/protocol-world/checks.ts';
 import { ownSchedules } from '#labs/harness/protocol-world/own.ts';
 import { CLUSTERS } from './checks/clusters.ts';
@@ -15,6 +16,7 @@ import * as set from './reference/set.ts';
 
 /** `checks/laws.ts` has the laws, and `checks/tasks.ts` the scenes and searches of each check. */
 export const checkpoint: Checkpoint = {
+  budget: BUDGET,
   checks: withHints(hints, [...protocolChecks(CLUSTERS, TASKS), traceCheck, explainCheck]),
   hintsByDiagnosis,
   own: ownSchedules(CLUSTERS, '18.7', 'ask ann add milk'),

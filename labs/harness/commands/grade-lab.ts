@@ -5,7 +5,6 @@ import { commandsHere } from '#reference/terminal/commands-here.ts';
 import { giveReason, printJson } from '#reference/terminal/envelope.ts';
 import { EXIT } from '#reference/terminal/exit.ts';
 import { ELECTIVES, ownNumberOf, type Lab } from '#labs/catalog.ts';
-import type { Loop } from '../grading/loops.ts';
 import { exitCodeOf, type Result } from '../grading/result.ts';
 import { isOfNode } from '../graft/layer-labs.ts';
 import type { CommandContext } from '../context/context.ts';
@@ -13,7 +12,6 @@ import { checkCommand } from '../verdict/command.ts';
 import { bestOf, keepBest } from '../learner/best.ts';
 import { isPass, remember } from '../learner/remember.ts';
 import { feedback } from './verdict/feedback.ts';
-import { loopLines } from './verdict/headline.ts';
 import { firstOpen } from '../verdict/verdict.ts';
 import { restoreMissing } from '../learner/restore.ts';
 import { field, fieldLine } from '../context/layout.ts';
@@ -187,14 +185,7 @@ export const gradeLab = async (
   const grader = await open({ ...grading, withProgress: !json, showsOneFailure: !json });
   const types = json ? undefined : typeCheckOf(grading, false);
   try {
-    const onLoop = (loop: Loop): void => {
-      for (const line of loopLines(loop, subject.pathOf, context.paint)) context.note(line);
-    };
-    const result = await gradeOnce(grader, grading, context, {
-      ...(types && { onCheck: types.onCheck }),
-      // With a single check, the verdict follows at once, so an endless loop needs no earlier report.
-      ...(grading.check === undefined && { onLoop }),
-    });
+    const result = await gradeOnce(grader, grading, context, types && { onCheck: types.onCheck });
     if (json) {
       if (subject.name === 'mine') noteUpgrade(grading.lab, result, context);
       printJson(result, context.say, 2);

@@ -44,7 +44,7 @@ export const optionSpec: OptionSpec = {
   'give-up': {
     summary: 'lets diff show the solution, if this kit has it; the map then shows "gave up"',
   },
-  debug: { summary: 'grades under the Node.js inspector, without time limits' },
+  debug: { summary: 'grades under the Node.js inspector, without limits' },
   versus: { summary: 'runs your layer next to the reference, up to the first difference' },
   graft: {
     summary:

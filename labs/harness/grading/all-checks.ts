@@ -9,15 +9,12 @@ import { gradeAmong } from './blocked.ts';
 import { gradeCheck, notPassed, type GradeOptions, type Shrink } from './check.ts';
 import { figureOf } from './figure.ts';
 import type { GraderHost } from './host.ts';
-import { watchLoops } from './loops.ts';
 import type { BrokenLab, BundledLab } from './others.ts';
 import type { OwnCheck } from './own.ts';
 import { remarksOn } from './remarks.ts';
 import type { CheckResult, Remark } from './result.ts';
 import { rulesOf } from './rules.ts';
 import type { LoadedCode } from './target.ts';
-import { beforeTurn, createTimeLimits, type CheckTimeLimit } from './time-limit.ts';
-import { LIMITS } from './wire.ts';
 
 /** Changes a failure to `unfinished` if the check depends on a check whose task is not written yet. */
 const waiting = (
@@ -42,55 +39,40 @@ export const unable = (host: GraderHost, check: Check, error: unknown): CheckRes
 /** Grades the checks from a queue that all children share. The results are in the order of the checks. */
 export const gradeAll = async (
   host: GraderHost,
-  loaded: readonly LoadedCode[],
+  children: readonly LoadedCode[],
   others: readonly (BundledLab | BrokenLab)[],
   checks: readonly Check[],
   own: OwnCheck | undefined,
   terms: GradeOptions,
-  replyMs = LIMITS.replyMs,
 ) => {
-  // With other labs in place, a loop or a `todo` may be in their files, which `watchLoops` does not see.
-  const loops =
-    terms.withProgress && others.length === 0 && watchLoops(loaded[0]!.code, terms.onLoop);
-  const children = loaded.map((child) => ({ ...child, ...(loops && { loops }) }));
-  /** The shrinking that has not been done, by check. It keeps the check's time limit, and so finds the same input. */
+  /** The shrinking that has not been done, by check. */
   const postponed = new Map<Check | undefined, Shrink>();
 
   /** Grades a check in this child, or only finishes its postponed `shrink`. */
   const gradeWith = async (
     child: LoadedCode,
     check: Check,
-    timeLimit: CheckTimeLimit,
     shrink?: Shrink,
   ): Promise<CheckResult> => {
     if (check === own?.check && own.unread) return { ...notPassed(check, ''), ...own.unread };
     const postpone = (later: Shrink): void =>
-      void postponed.set(check, (free) => gradeWith(free, check, timeLimit, later));
+      void postponed.set(check, (free) => gradeWith(free, check, later));
     const mayBeHidden = terms.showsOneFailure && check.id !== terms.first?.check;
     const grade = (): Promise<CheckResult> =>
       others.length === 0
         ? gradeCheck(child, check, terms, mayBeHidden ? postpone : undefined)
         : gradeAmong(child, others, check, terms);
-    child.runner.wait(timeLimit);
-    const attempt = () =>
-      (shrink ?? grade)(child).catch((error: unknown) => unable(host, check, error));
-    const result = await attempt();
-    // Retry once, because a lack of memory may be temporary.
-    return result.verdict === 'environment' && !result.needsTerminal ? attempt() : result;
-  };
-  /**
-   * Grades a check early. Returns undefined after a timeout, because the real limit depends on the checks before it.
-   */
-  const gradeFirst = async (check: Check): Promise<CheckResult | undefined> => {
-    let hasLooped = false;
-    const timeLimit = beforeTurn(replyMs, () => (hasLooped = true));
-    const result = await gradeWith(children[0]!, check, timeLimit);
-    if (hasLooped) return undefined;
-    terms.first?.onResult(result);
-    return result;
+    const attempt = (): Promise<CheckResult> => (shrink ?? grade)(child);
+    return attempt().catch((error: unknown) => {
+      const result = unable(host, check, error);
+      if (result.verdict !== 'environment') return result;
+      // Retry once, because a lack of memory may be temporary.
+      return attempt().catch((again: unknown) => unable(host, check, again));
+    });
   };
   const first = checks.find(({ id }) => id === terms.first?.check);
-  const early = first && (await gradeFirst(first));
+  const early = first && (await gradeWith(children[0]!, first));
+  if (early) terms.first?.onResult(early);
 
   const results: CheckResult[] = [];
   const settle = () => results.map((result, place) => waiting(result, checks[place]!, results));
@@ -102,15 +84,11 @@ export const gradeAll = async (
   const mayPass = (): boolean => results.every(({ verdict }) => verdict === 'pass');
   // The last checks are the slowest. Starting them first keeps one child from being idle at the end.
   const queue = [...checks.entries()].reverse().values();
-  // An infinite loop in `answers.ts` must not shorten the time limit of the checks of the code.
-  const [nextForCode, nextForAnswer] = [createTimeLimits(replyMs), createTimeLimits(replyMs)];
   const work = async (child: LoadedCode): Promise<void> => {
     const passed = new Map<number, Check>();
     for (const [place, check] of queue) {
       if (terms.signal?.aborted) return;
-      const timeLimit = check.verb === 'implement' ? nextForCode() : nextForAnswer();
-      const result = early?.id === check.id ? early : await gradeWith(child, check, timeLimit);
-      timeLimit.end();
+      const result = early?.id === check.id ? early : await gradeWith(child, check);
       results[place] = result;
       if (result.verdict === 'pass') passed.set(place, check);
       terms.onCheck?.(result);
@@ -124,8 +102,8 @@ export const gradeAll = async (
     for (const [place, check] of passed) {
       if (terms.signal?.aborted) return;
       try {
-        remarks[place] = await remarksOn({ loaded: child, check, seeds: terms }, replyMs);
-        const figure = terms.withProgress && mayPass() && (await figureOf(child, check, replyMs));
+        remarks[place] = await remarksOn({ loaded: child, check, seeds: terms });
+        const figure = terms.withProgress && mayPass() && (await figureOf(child, check));
         if (figure) figures.set(place, figure);
       } catch (error) {
         // If the computer cannot run a probe, the remark is lost but the points stay.
@@ -143,7 +121,7 @@ export const gradeAll = async (
   if (terms.withProgress && checks[shown]?.rules) {
     const inquiry = { loaded: children[0]!, check: checks[shown], seeds: terms };
     // If the computer cannot test the rules, the verdict is still reported.
-    const rules = await rulesOf(inquiry, settled[shown]!.standIns, replyMs).catch(() => undefined);
+    const rules = await rulesOf(inquiry, settled[shown]!.standIns).catch(() => undefined);
     if (rules) settled[shown] = { ...settled[shown]!, rules };
   }
   return { results: settled, remarks: remarks.flat() };

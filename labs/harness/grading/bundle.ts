@@ -6,10 +6,11 @@ import path from 'node:path';
 import type * as esbuild from 'esbuild';
 import type { GraderHost, HostBundler, SourceLookup } from './host.ts';
 import { createImports, ENTRY, loaderOf, type SourcesRead, RULE } from './imports.ts';
+import { instrument, type Instrumented } from './instrument.ts';
 import { type FirstError, lacksParentheses, PARENTHESES } from '../checks/parentheses.ts';
 import type { LoadProblem, SourceLine } from './result.ts';
 import { ANSWERS, EditMismatch, hashOf, isUnderTest, type Subject } from './subject.ts';
-import { SCRIPT } from './wire.ts';
+import { COUNTED_SUFFIX, SCRIPT, type Script } from './wire.ts';
 
 export interface Bundle {
   readonly ok: true;
@@ -19,11 +20,13 @@ export interface Bundle {
   readonly filename: string;
   /** Returns the script with an inline source map, for a debugger. */
   readonly mapped: () => string;
+  /** Returns the script with the calls of the step counter. */
+  readonly counted: () => Script;
   /** The source texts of the files under test, by file name. */
   readonly texts: ReadonlyMap<string, string>;
   /** The SHA-256 hash of the files under test. */
   readonly code: string;
-  /** Returns the source line of the topmost stack frame that belongs to the code under test. */
+  /** Returns the source line of the topmost stack frame that belongs to the code under test, in either script. */
   readonly locate: (stack: string) => SourceLine | undefined;
 }
 
@@ -147,19 +150,25 @@ const symbolIn = (line: string, text: string): { symbol?: string } => {
   return found === undefined ? {} : { symbol: found };
 };
 
+const FRAME = new RegExp(
+  `${RegExp.escape(SCRIPT)}(?<counted>${RegExp.escape(COUNTED_SUFFIX)})?:(?<line>\\d+):(?<column>\\d+)`,
+);
+
 const createLocate = (
   bundler: HostBundler,
   subject: Subject,
   json: string,
   texts: ReadonlyMap<string, string>,
+  instrumented: () => Instrumented,
 ) => {
   let lookUp: SourceLookup | undefined;
   return (stack: string): SourceLine | undefined => {
     lookUp ??= bundler.readSourceMap(json);
     for (const line of stack.split('\n')) {
-      const found = /parts-under-test\.js:(?<line>\d+):(?<column>\d+)/.exec(line)?.groups;
+      const found = FRAME.exec(line)?.groups;
       if (!found) continue;
-      const source = lookUp(Number(found['line']), Number(found['column']));
+      const at = [Number(found['line']), Number(found['column'])] as const;
+      const source = lookUp(...(found['counted'] ? instrumented().positionInBundle(...at) : at));
       if (!source) continue;
       const file = path.normalize(source.file).replaceAll('\\', '/');
       const text = texts.get(file);
@@ -224,14 +233,27 @@ export const createBundler = async (host: GraderHost, subject: Subject): Promise
     const map = files.find((file) => file.path.endsWith('.map'))!.text;
     const script = files.find((file) => file.path.endsWith(SCRIPT))!.text;
     const inline = (): string => Buffer.from(map).toString('base64');
+    const filename = host.files.urlOf(path.join(subject.base, SCRIPT));
+    // The reference's file for a lab may only wrap a layer, whose work must count too.
+    const isOwn = (file: string): boolean =>
+      subject.trusted
+        ? !file.includes('node_modules/')
+        : isUnderTest(subject, path.resolve(subject.base, file));
+    let made: Instrumented | undefined;
+    const instrumented = (): Instrumented => (made ??= instrument(script, isOwn));
     return {
       ok: true,
       script,
-      filename: host.files.urlOf(path.join(subject.base, SCRIPT)),
+      filename,
+      counted: () => ({
+        script: instrumented().script,
+        filename: filename + COUNTED_SUFFIX,
+        isCounted: true,
+      }),
       mapped: () => `${script}\n//# sourceMappingURL=data:application/json;base64,${inline()}`,
       texts,
       code: hashOf(texts),
-      locate: createLocate(host.bundler, subject, map, texts),
+      locate: createLocate(host.bundler, subject, map, texts, instrumented),
     };
   };
 

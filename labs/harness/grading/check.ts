@@ -5,7 +5,6 @@
 import type { Check } from '#checkpoint';
 import { allowanceText } from './allowance.ts';
 import { type Failure, NEEDS_TERMINAL } from './judge.ts';
-import type { Loop } from './loops.ts';
 import type { CheckResult } from './result.ts';
 import { inputsOf, type JudgedInput, runCheck } from './run.ts';
 import { decide, type Decision, type CheckContext, confirmedCause, withStandIns } from './slips.ts';
@@ -25,11 +24,9 @@ export interface GradeOptions extends Seeds {
   readonly first?: FirstCheck;
   /**
    * Whether the result is for a learner who waits, and not for JSON or a report. The grader then also measures the lab's
-   * figure, tests the rules of a failed check, and avoids repeated timeouts (see `loops.ts`). The points are the same.
+   * figure, and tests the rules of a failed check. The points are the same.
    */
   readonly withProgress?: boolean;
-  /** Receives the first endless loop of a grading `withProgress`, while the checks go on. */
-  readonly onLoop?: (loop: Loop) => void;
   /** Whether only the first failure is read in full. The inputs and tokens of other failures are then not shrunk. */
   readonly showsOneFailure?: boolean;
   /** A signal that cancels grading. No further check starts, and the grader throws the signal's reason. */
@@ -38,7 +35,7 @@ export interface GradeOptions extends Seeds {
 
 export interface FirstCheck {
   readonly check: string;
-  /** Receives the early result, unless the code cannot be loaded or the check is too slow to be graded early. */
+  /** Receives the early result, unless the code cannot be loaded. */
   readonly onResult: (result: CheckResult) => void;
 }
 
@@ -186,20 +183,17 @@ export const gradeCheck = async (
   const inputs = inputsOf(check, terms, loaded.code.subject);
   if (inputs.length === 0) throw new Error('it has no inputs');
   const inquiry = { loaded, check, seeds: terms };
-  const decision = await decide(inquiry, async (standIns) => {
-    const run = await runCheck(loaded, check, inputs, standIns);
-    if (check.verb === 'implement') loaded.loops?.inspect(run.misses.at(-1)?.reply);
-    return run;
-  });
+  const decision = await decide(inquiry, (standIns) => runCheck(loaded, check, inputs, standIns));
   const { miss, standIns, printed } = decision;
   const replaced = standIns.length > 0 && { standIns };
   if (!miss && decision.unmeasured > 0) {
     const passed = decision.observations.length;
+    const { whyUnmeasured = NEEDS_TERMINAL } = decision;
     const others = passed === 0 ? '' : `; it passes here on ${passed} of ${inputs.length} inputs`;
     return {
-      ...notPassed(check, `${NEEDS_TERMINAL}${others}`, 'environment'),
+      ...notPassed(check, `${whyUnmeasured}${others}`, 'environment'),
       tried: inputs.length - decision.unmeasured,
-      needsTerminal: true,
+      ...(whyUnmeasured === NEEDS_TERMINAL && { needsTerminal: true }),
       ...replaced,
       ...printed,
     };

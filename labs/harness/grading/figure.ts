@@ -4,25 +4,18 @@
 import type { Check, Figure } from '#checkpoint';
 import { judgeReply } from './judge.ts';
 import type { LoadedCode } from './target.ts';
-import { createTimeLimits } from './time-limit.ts';
-import { LIMITS } from './wire.ts';
-
-/**
- * The figure gets more time, because its inputs are longer than a check's, and the author of slow code needs it most.
- */
-const TIME_FACTOR = 4;
 
 /** Returns undefined if the check has no `figureInputs`, or if the code fails on one of them. */
 export const figureOf = async (
   { code, runner }: LoadedCode,
   check: Check,
-  replyMs = LIMITS.replyMs,
 ): Promise<Figure | undefined> => {
   const inputs = check.figureInputs?.();
   if (!inputs) return undefined;
   const observations: unknown[] = [];
-  runner.wait(createTimeLimits(TIME_FACTOR * replyMs)());
-  for await (const reply of runner.observe(check.id, inputs)) {
+  // These inputs are longer than a check's, and the author of slow code needs the figure most.
+  const isPatient = true;
+  for await (const reply of runner.observe(check.id, inputs, [], [], isPatient)) {
     const { verdict } = judgeReply(code, check, inputs[observations.length], reply);
     if (verdict !== 'pass' || reply.kind !== 'observed') return undefined;
     observations.push(reply.observation);

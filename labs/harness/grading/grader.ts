@@ -130,15 +130,7 @@ export const createGraderOn = (host: GraderHost, target: Target): Grader => {
           ? await explain(result, await bundler!.rebuild())
           : result;
       }
-      const graded = await gradeAll(
-        host,
-        loaded.children,
-        others,
-        checks,
-        own,
-        terms,
-        target.limits?.replyMs,
-      );
+      const graded = await gradeAll(host, loaded.children, others, checks, own, terms);
       const finished = { ...finish(loaded.bundle.code, graded.results), remarks: graded.remarks };
       const result = await explain(finished, loaded.bundle);
       const haveAnswersThrown = loaded.children[0]!.code.subject.answersProblem?.kind === 'threw';

@@ -6,9 +6,9 @@
  */
 import type * as esbuild from 'esbuild';
 import type { MemoryMeter } from '../checks/memory.ts';
+import type { Counter } from '../checks/step-counter.ts';
 import type { Sandbox } from '../context/sandbox.ts';
 import type { BuiltIn } from './child/built-ins.ts';
-import type { TimeLimit } from './time-limit.ts';
 import type { ChildRequest, ChildExit, Limits, ChildMessage, Script } from './wire.ts';
 
 /** The host, as the grader sees it. */
@@ -84,7 +84,7 @@ export interface Child {
    *
    * @throws Error if the machine could not start the child, or has ended it.
    */
-  next(limit: TimeLimit): Promise<ChildMessage | ChildExit>;
+  next(limitMs: number): Promise<ChildMessage | ChildExit>;
   end(): void;
 }
 
@@ -92,18 +92,19 @@ export interface Child {
 export interface ChildHost {
   /** Sends one message to the grader. */
   send(json: string): void;
-  /** Receives console output at once. Code in an endless loop sends no reply that could carry it. */
-  readonly onPrinted?: (text: string) => void;
   /** Compiles a bundle. Each call of the result runs its modules again. Only trusted code gets a `require`. */
-  compile(script: Script, isTrusted: boolean): (standIns?: readonly unknown[]) => unknown;
+  compile(
+    script: Script,
+    isTrusted: boolean,
+  ): (standIns?: readonly unknown[], counter?: Counter) => unknown;
   /** Calls `act` in a later turn of the event loop, when unhandled rejections have been reported. */
   nextTurn(act: () => void): void;
-  /** Reads the processor time of the child, or a clock if the host does not know that time. */
-  usedMs(): number;
   /** Rewrites a stack trace in the format of V8, where each bundle has its `filename`. */
   toV8Stack(stack: string): string;
   /** The host's memory meter. Without one, an input that measures memory gets the verdict `environment`. */
   readonly memoryMeter: MemoryMeter | undefined;
   /** The missing built-ins whose use the child reports. */
   readonly traps: readonly BuiltIn[];
+  /** Whether a debugger is attached. It must not step into the wrappers that charge for built-ins. */
+  readonly isDebugged: boolean;
 }

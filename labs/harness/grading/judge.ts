@@ -26,12 +26,16 @@ export type Judgement =
       readonly task: string;
       readonly where: SourceLine;
     }
-  /** The input measures memory, and the host cannot do that. */
+  /** The input needs a measurement that is not possible here. */
   | { readonly verdict: 'environment'; readonly reason: string; readonly where: SourceLine }
   /** The check itself threw, which is a bug in the kit. */
   | { readonly verdict: 'defect'; readonly reason: string };
 
 export const NEEDS_TERMINAL = 'needs the terminal, because a browser cannot measure memory';
+const NEEDS_COUNTER = 'needs a run without the debugger, because it counts steps';
+
+const TIME_DECIDED = 'time decided this, so another computer may judge differently';
+const ANY_FUNCTION = 'the cause can be in any function that this check calls';
 
 export type Failure = Extract<Judgement, { readonly verdict: 'fail' }>;
 
@@ -121,18 +125,22 @@ export const judgeReply = (code: Code, check: Check, input: unknown, reply: Repl
         : sentence(at, words);
       return { verdict: 'fail', reason: oneLine(reason), where: at ?? place(), ...given() };
     }
-    case 'unmeasured':
-      return { verdict: 'environment', reason: NEEDS_TERMINAL, where: place() };
+    case 'unmeasured': {
+      const reason = reply.what === 'steps' ? NEEDS_COUNTER : NEEDS_TERMINAL;
+      return { verdict: 'environment', reason, where: place() };
+    }
     case 'unusable':
       return { verdict: 'fail', reason: `${symbol()} ${reply.reason}`, where: place() };
     case 'died': {
+      const at = reply.how === 'steps' ? code.bundle.locate(reply.stack ?? '') : undefined;
+      if (at) return { verdict: 'fail', reason: sentence(at, reply.reason), where: at, ...given() };
       // A check may call several functions. The outermost one in the stack trace is the call that did not return.
       const { file, symbol } = code.bundle.locate(outermostFirst(reply.stack ?? '')) ?? {};
       const isKnown = file !== undefined && symbol !== undefined;
       const where = isKnown ? whereIs(code.subject, code.bundle.texts, { file, symbol }) : place();
-      const doubt =
-        reply.how === 'time' ? '; the cause can be in any function that this check calls' : '';
-      const reason = isKnown ? `${symbol} ${reply.reason}` : `the code ${reply.reason}${doubt}`;
+      const notes = [TIME_DECIDED, ...(isKnown ? [] : [ANY_FUNCTION])];
+      const words = [reply.reason, ...(reply.how === 'time' ? notes : [])].join('; ');
+      const reason = `${isKnown ? symbol : 'the code'} ${words}`;
       return { verdict: 'fail', reason, where, ...given() };
     }
   }

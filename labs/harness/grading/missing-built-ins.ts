@@ -12,7 +12,7 @@ import type { GraderHost } from './host.ts';
 import type { CheckResult, Result, SourceLine } from './result.ts';
 import { inputsOf } from './run.ts';
 import type { Subject } from './subject.ts';
-import { openRunner, type Seeds, type Target } from './target.ts';
+import { openRunner, scriptFor, type Seeds, type Target } from './target.ts';
 import type { Reply } from './wire.ts';
 
 /** Returns whether the sources may depend on a built-in. Code that tests whether the built-in exists does not count. */
@@ -82,7 +82,7 @@ export const withMissingBuiltIns = async (
     return failure;
   };
   try {
-    const unloaded = await runner.load({ script: bundle.script, filename: bundle.filename });
+    const unloaded = await runner.load(await scriptFor(target, bundle));
     if (unloaded) {
       const trapped = trappedIn(unloaded);
       const checks = result.checks.map((each) =>

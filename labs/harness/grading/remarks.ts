@@ -6,8 +6,6 @@ import type { Probe } from '#checkpoint';
 import type { Remark } from './result.ts';
 import { runCheck } from './run.ts';
 import { decide, type CheckContext } from './slips.ts';
-import { createTimeLimits } from './time-limit.ts';
-import { LIMITS } from './wire.ts';
 
 /** Returns a remark on a probe's first failing input. A mistake that a failed check reports is not repeated. */
 const tryProbe = async (inquiry: CheckContext, probe: Probe): Promise<Remark | undefined> => {
@@ -32,12 +30,7 @@ const tryProbe = async (inquiry: CheckContext, probe: Probe): Promise<Remark | u
  *
  * @throws Error if a probe itself throws, which is a defect of the kit.
  */
-export const remarksOn = async (
-  inquiry: CheckContext,
-  replyMs = LIMITS.replyMs,
-): Promise<readonly Remark[]> => {
-  // Probes get their own time limit, because an infinite loop here must not shorten the limit of a check.
-  inquiry.loaded.runner.wait(createTimeLimits(replyMs)());
+export const remarksOn = async (inquiry: CheckContext): Promise<readonly Remark[]> => {
   const remarks: Remark[] = [];
   for (const probe of inquiry.check.probes ?? []) {
     const remark = await tryProbe(inquiry, probe);

@@ -102,6 +102,10 @@ export const NEEDS_NEWER_NODE = /, which (?:this Node\.js|Node\.js \d+) lacks; N
 export const needsNewerNode = ({ reason = '' }: { readonly reason?: string }): boolean =>
   NEEDS_NEWER_NODE.test(reason);
 
+/** Returns whether the time limit has ended a check, so that its verdict may depend on the computer. */
+export const hasTimedOut = ({ reason = '' }: { readonly reason?: string }): boolean =>
+  /was still running after [\d.]+ s/.test(reason);
+
 /** A remark is a failure that a probe (a set of extra inputs) of a passed check has found. It costs no points. */
 export interface Remark extends Pick<CheckResult, 'finding' | 'reason'> {
   /** The id of the check. */
@@ -119,7 +123,7 @@ export interface Remark extends Pick<CheckResult, 'finding' | 'reason'> {
 export interface LoadProblem {
   /**
    * The kind of problem. `import` is a forbidden or missing file, `threw` is an exception while a module loads, and
-   * `export` is a missing name. The last three kinds tell how the child died.
+   * `export` is a missing name. The last three kinds tell how the code was stopped. `time` includes steps.
    */
   readonly kind: 'syntax' | 'import' | 'threw' | 'export' | 'ended' | 'time' | 'memory';
   /** A one-line explanation. */

@@ -4,8 +4,7 @@ import { judgeReply } from './judge.ts';
 import type { RuleResult, StandIn } from './result.ts';
 import { inputsOf } from './run.ts';
 import { type CheckContext, confirmedCause } from './slips.ts';
-import { createTimeLimits } from './time-limit.ts';
-import { LIMITS, type Reply } from './wire.ts';
+import type { Reply } from './wire.ts';
 
 /**
  * Runs all inputs of a failed check, and returns which rules hold. Returns undefined if the run cannot distinguish the
@@ -14,13 +13,11 @@ import { LIMITS, type Reply } from './wire.ts';
 export const rulesOf = async (
   inquiry: CheckContext,
   standIns: readonly StandIn[] = [],
-  replyMs = LIMITS.replyMs,
 ): Promise<readonly RuleResult[] | undefined> => {
   const { loaded, check, seeds } = inquiry;
   const { code, runner } = loaded;
   const inputs = inputsOf(check, seeds, code.subject);
   const rules = (check.rules ?? []).filter((rule) => inputs.some((each) => rule.isTriedBy(each)));
-  runner.wait(createTimeLimits(replyMs)());
   const replies: Reply[] = [];
   for await (const reply of runner.observe(check.id, inputs, [], standIns)) {
     if (reply.kind === 'died') return undefined;

@@ -24,8 +24,10 @@ export interface CheckRun {
   /** The observations for the inputs that passed. */
   readonly observations: readonly unknown[];
   readonly misses: readonly Miss[];
-  /** The number of inputs that have neither passed nor failed, because the host cannot measure memory. */
+  /** The number of inputs that have neither passed nor failed, because they need a measurement. */
   readonly unmeasured: number;
+  /** The reason why that measurement is not possible. */
+  readonly whyUnmeasured?: string | undefined;
   /** The console output for the first input on which the code printed something. */
   readonly printed: ConsoleOutput;
 }
@@ -75,18 +77,21 @@ export const runCheck = async (
   const observations: unknown[] = [];
   const misses: Miss[] = [];
   let unmeasured = 0;
+  let whyUnmeasured: string | undefined;
   let printed: ConsoleOutput = {};
   for await (const reply of runner.observe(check.id, inputs, [], standIns)) {
     const index = observations.length + misses.length + unmeasured;
     const input = inputs[index];
     const judgement = judgeReply(code, check, input, reply);
     if (printed.printed === undefined) printed = printedIn(reply);
-    if (judgement.verdict === 'environment') unmeasured++;
-    else if (judgement.verdict !== 'pass') {
+    if (judgement.verdict === 'environment') {
+      unmeasured++;
+      whyUnmeasured = judgement.reason;
+    } else if (judgement.verdict !== 'pass') {
       const miss = { index, input, reply, judgement };
       misses.push(miss);
       if (causesOf(check, miss).length === 0) break;
     } else if (reply.kind === 'observed') observations.push(reply.observation);
   }
-  return { standIns, observations, misses, unmeasured, printed };
+  return { standIns, observations, misses, unmeasured, whyUnmeasured, printed };
 };

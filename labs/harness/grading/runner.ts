@@ -8,8 +8,8 @@ import type { Sandbox } from '../context/sandbox.ts';
 import type { Place } from '#checkpoint';
 import type { BuiltIn } from './child/built-ins.ts';
 import type { Child, GraderHost } from './host.ts';
-import { always, createTimeLimits, type TimeLimit, type CheckTimeLimit } from './time-limit.ts';
 import {
+  BACKSTOP_FACTOR,
   type ChildExit,
   type Limits,
   LIMITS,
@@ -34,7 +34,7 @@ export interface RunnerOptions {
 }
 
 /** The scripts to load: the code under test, and other labs that may run together with it. */
-type Scripts = Pick<LoadRequest, 'script' | 'filename' | 'others'>;
+type Scripts = Omit<LoadRequest, 'trusted' | 'limits'>;
 
 export interface Runner {
   /** Warms up the idle child until the parts (the code under test) are loaded, so that the checks then run faster. */
@@ -54,6 +54,7 @@ export interface Runner {
    *
    * @param others The numbers of the loaded labs whose layers are used.
    * @param standIns The exports to replace with the reference's versions.
+   * @param isPatient Whether the time limit is the backstop, even for code whose steps are not counted.
    * @throws Error if the kit script does not start.
    */
   observe(
@@ -61,11 +62,8 @@ export interface Runner {
     inputs: readonly unknown[],
     others?: readonly string[],
     standIns?: readonly Place[],
+    isPatient?: boolean,
   ): AsyncGenerator<Reply, void>;
-  /** Sets the time limit for later requests. By default, only timeouts in this runner shorten the limit. */
-  wait(timeLimit: CheckTimeLimit): void;
-  /** Gives the requests in `use` the full time limit. Their timeouts shorten the limit of no other request. */
-  withOwnTimeLimit<Value>(use: () => Promise<Value>): Promise<Value>;
   close(): void;
 }
 
@@ -79,13 +77,14 @@ const SLOW_START =
 export const createRunner = (host: GraderHost, options: RunnerOptions): Runner => {
   const { kit, others = [], trusted = false, debug = false, sandbox, traps } = options;
   const limits = { ...LIMITS, ...options.limits };
-  let timeLimit = createTimeLimits(limits.replyMs)();
   let parts: Scripts | undefined;
   let child: Child | undefined;
   let batch = 0;
+  const limitMs = (isPatient = false): number =>
+    limits.replyMs * (isPatient || parts?.isCounted ? BACKSTOP_FACTOR : 1);
 
   const whenReady = async (started: Child): Promise<Child> => {
-    const ready = await started.next(always(limits.startMs));
+    const ready = await started.next(limits.startMs);
     if (ready.kind === 'ready') return started;
     started.end();
     if (ready.kind === 'died' && ready.how !== 'ended') throw new Fault('environment', SLOW_START);
@@ -98,15 +97,9 @@ export const createRunner = (host: GraderHost, options: RunnerOptions): Runner =
     whenReady(
       host.startChild({ kit, others, limits, debug, traps, ...(isSandboxed && { sandbox }) }),
     );
-  let spare: Promise<Child> | undefined;
-  const startSpare = () => {
-    spare = launch();
-    // An error is thrown where the child is awaited.
-    spare.catch(() => {});
-  };
-  startSpare();
-  /** Whether an input has timed out. More timeouts may follow, so a spare child then starts in advance. */
-  let hasLooped = false;
+  let spare: Promise<Child> | undefined = launch();
+  // An error is thrown where the child is awaited.
+  spare.catch(() => {});
   let isRehearsing = false;
 
   /** Stops the warm-up. The spare child is ready only afterwards, so the warm-up uses none of the code's time limit. */
@@ -126,9 +119,9 @@ export const createRunner = (host: GraderHost, options: RunnerOptions): Runner =
   };
 
   /** Returns a child's next message. If the system has killed the child, the next request gets a new one. */
-  const lineOf = async (asked: Child, limits: TimeLimit) => {
+  const lineOf = async (asked: Child, waitMs: number) => {
     try {
-      return await asked.next(limits);
+      return await asked.next(waitMs);
     } catch (error) {
       dismiss();
       throw error;
@@ -141,10 +134,9 @@ export const createRunner = (host: GraderHost, options: RunnerOptions): Runner =
     const started = await (spare ?? launch()).finally(() => {
       spare = undefined;
     });
-    if (hasLooped) startSpare();
     child = started;
     started.send({ ...parts!, trusted, limits });
-    const loaded = await lineOf(started, always(limits.replyMs));
+    const loaded = await lineOf(started, limitMs());
     if (loaded.kind === 'observed') return started;
     dismiss();
     return replyOf(loaded);
@@ -154,11 +146,11 @@ export const createRunner = (host: GraderHost, options: RunnerOptions): Runner =
   const nextOf = async (
     asked: Child,
     number: number,
-    limits: TimeLimit,
+    waitMs: number,
   ): Promise<BatchMessage | ChildExit> => {
     for (;;) {
-      const line = await lineOf(asked, limits);
-      if (line.kind === 'died' || (line.kind !== 'ready' && line.batch === number)) return line;
+      const line = await lineOf(asked, waitMs);
+      if (line.kind !== 'ready' && (!('batch' in line) || line.batch === number)) return line;
     }
   };
 
@@ -170,7 +162,7 @@ export const createRunner = (host: GraderHost, options: RunnerOptions): Runner =
       if ('kind' in asked) return asked;
       batch++;
       asked.send({ batch, ...question });
-      const begun = await nextOf(asked, batch, always(limits.replyMs / (attempt === 0 ? 4 : 1)));
+      const begun = await nextOf(asked, batch, attempt === 0 ? limits.replyMs / 4 : limitMs());
       if (begun.kind !== 'died') return asked;
       died = begun;
       dismiss();
@@ -186,19 +178,17 @@ export const createRunner = (host: GraderHost, options: RunnerOptions): Runner =
     },
     endRehearsal,
     async load(script) {
-      // A timeout of the previous parts must not shorten the time limit of the new parts.
-      if (parts) timeLimit = createTimeLimits(limits.replyMs)();
       parts = script;
       if (child) {
         child.send({ ...parts, trusted, limits });
-        if ((await nextOf(child, 0, always(limits.replyMs))).kind === 'observed') return undefined;
+        if ((await nextOf(child, 0, limitMs())).kind === 'observed') return undefined;
         // The previous parts may have caused the failure, so loading is retried in a new child.
         dismiss();
       }
       const started = await start();
       return 'kind' in started ? started : undefined;
     },
-    async *observe(check, inputs, others = [], standIns = []) {
+    async *observe(check, inputs, others = [], standIns = [], isPatient) {
       const asked = await ask({ check, inputs, others, standIns });
       if ('kind' in asked) {
         yield asked;
@@ -206,24 +196,12 @@ export const createRunner = (host: GraderHost, options: RunnerOptions): Runner =
       }
       const number = batch;
       for (const _ of inputs) {
-        const line = await nextOf(asked, number, timeLimit);
-        if (line.kind === 'died') {
-          if (line.how === 'time') timeLimit.looped();
-          hasLooped ||= line.how === 'time';
-          dismiss();
-        }
+        const line = await nextOf(asked, number, limitMs(isPatient));
+        if (line.kind === 'died' && line.how !== 'steps') dismiss();
         if (batch !== number) throw new Error('a later request has ended this one');
         yield replyOf(line);
         if (line.kind === 'died') return;
       }
-    },
-    wait(next) {
-      timeLimit = next;
-    },
-    withOwnTimeLimit(use) {
-      const outer = timeLimit;
-      timeLimit = createTimeLimits(limits.replyMs)();
-      return use().finally(() => (timeLimit = outer));
     },
     close() {
       dismiss();

@@ -45,17 +45,15 @@ export interface CheckContext {
 
 const gathered = new WeakMap<Code, Map<unknown, Promise<unknown>>>();
 
-/**
- * Runs `gather` once per key for all checks and children. Its time limit is separate from that of the calling check.
- */
+/** Runs `gather` once per key for all checks and children. */
 const evidence = <Value>(
-  { code, runner }: LoadedCode,
+  { code }: LoadedCode,
   key: string | Replaceable,
   gather: () => Promise<Value>,
 ): Promise<Value> => {
   const known = gathered.getOrInsertComputed(code, () => new Map());
   if (!known.has(key)) {
-    const value = runner.withOwnTimeLimit(gather);
+    const value = gather();
     known.set(key, value);
     // An error is not cached, because the computer may be able to run the code later.
     value.catch(() => known.delete(key));
@@ -168,25 +166,16 @@ const decisionOn = async (run: CheckRun, inquiry: CheckContext): Promise<Decisio
   return { ...run, leftOutFor, ...(!hasPassed && { miss: run.misses[0]! }) };
 };
 
-/**
- * Runs a check, and applies the rule for slips. Code that passes without stand-ins runs only once.
- *
- * After a loop, the stand-ins may run first. If the check passes with them, it gets its points whether the code as
- * written would pass or fail, so that run and its likely timeout are skipped.
- */
+/** Runs a check, and applies the rule for slips. Code that passes without stand-ins runs only once. */
 export const decide = async (
   inquiry: CheckContext,
   runWith: (standIns: readonly StandIn[]) => Promise<CheckRun>,
 ): Promise<Decision> => {
-  const early = inquiry.loaded.loops?.prefersStandIns() ? await standInsFor(inquiry) : [];
-  const replaced = early.length > 0 ? await decisionOn(await runWith(early), inquiry) : undefined;
-  if (replaced && !replaced.miss && replaced.unmeasured === 0) return replaced;
-
   const asWritten = await runWith([]);
   const hasFailed = asWritten.misses[0]?.judgement.verdict === 'fail';
   const standIns = hasFailed ? await standInsFor(inquiry) : [];
   if (standIns.length === 0) return decisionOn(asWritten, inquiry);
-  const second = replaced ?? (await decisionOn(await runWith(standIns), inquiry));
+  const second = await decisionOn(await runWith(standIns), inquiry);
   if (second.miss?.reply.kind !== 'threw') return second;
   // The learner's code may rely on an extra feature of the replaced function. An error about the stand-in lacking that
   // feature would be misleading.

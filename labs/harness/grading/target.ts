@@ -11,7 +11,6 @@ import { type Bundle, bundleOnce, type Bundler, type LoadFailure } from './bundl
 import type { BuiltIn } from './child/built-ins.ts';
 import type { GraderHost, HostFiles } from './host.ts';
 import { type Code, oneLine } from './judge.ts';
-import type { LoopWatch } from './loops.ts';
 import type { BundledLab, LabFolder } from './others.ts';
 import type { LoadProblem, SourceLine } from './result.ts';
 import { createRunner, type Runner } from './runner.ts';
@@ -24,7 +23,7 @@ import {
   withoutAnswers,
 } from './subject.ts';
 import { wordsOfThrown } from './thrown-words.ts';
-import type { Limits, Reply } from './wire.ts';
+import type { Limits, Reply, Script } from './wire.ts';
 
 /** The source of the code to grade: a folder, or the reference. */
 export type Source =
@@ -43,7 +42,7 @@ export type Target = Source & {
   readonly limits?: Partial<Limits>;
   /** The learner's other labs, whose layers replace the reference's layers. */
   readonly others?: readonly LabFolder[];
-  /** Whether the child waits for a debugger, and has no time limit. */
+  /** Whether the child waits for a debugger, and has no limit on steps or time. */
   readonly debug?: boolean;
   /** The number of children that share the checks. The default is one per core, up to the grader's `CHILDREN_MAX`. */
   readonly children?: number;
@@ -69,11 +68,6 @@ export interface LoadedCode {
   readonly code: Code;
   readonly bundle: Bundle;
   readonly runner: Runner;
-  /**
-   * Watches for endless loops. A grading for JSON or for marks has no watch, because the watch can change which
-   * stand-ins (the reference's functions in place of faulty ones) a pass reports.
-   */
-  readonly loops?: LoopWatch;
 }
 
 export const isProblem = (subject: Subject | LoadProblem): subject is LoadProblem =>
@@ -100,7 +94,14 @@ export const drawFor = ({ id }: Check, { seed, ownSeed }: Seeds, isEarlier = fal
 
 const problemOfLoading = ({ locate }: Bundle, reply: Reply): LoadProblem => {
   if (reply.kind === 'died') {
-    return { kind: reply.how, reason: `the code ${reply.reason} while it was loaded` };
+    const where = reply.how === 'steps' ? locate(reply.stack ?? '') : undefined;
+    const subject = where ? `${where.file}:${where.line}` : 'the code';
+    const kind = reply.how === 'steps' ? 'time' : reply.how;
+    return {
+      kind,
+      reason: `${subject} ${reply.reason} while it was loaded`,
+      ...(where && { where }),
+    };
   }
   if (reply.kind !== 'threw' && reply.kind !== 'unfinished') throw new Error(reply.kind);
   const where = locate(reply.stack);
@@ -142,6 +143,20 @@ export const openRunner = async (
     ...(limits && { limits }),
     ...(sandbox && { sandbox }),
   });
+};
+
+/** Returns the script that a child runs for this bundle. It counts steps if the target's lab states a budget. */
+export const scriptFor = async ({ lab, debug }: Target, bundle: Bundle): Promise<Script> => {
+  const { script, filename } = bundle;
+  if (debug) return { script: bundle.mapped(), filename };
+  if (!(await lab.checkpoint()).budget) return { script, filename };
+  try {
+    return bundle.counted();
+  } catch (error) {
+    // The child reports a syntax error that the bundler has missed, such as a wrong regular expression.
+    if (error instanceof SyntaxError) return { script, filename };
+    throw error;
+  }
 };
 
 /** One bundle, loaded into each of several children. */
@@ -187,17 +202,15 @@ export const load = async (
   runners: readonly Runner[],
   others: readonly BundledLab[] = [],
 ): Promise<LoadedChildren | LoadFailure> => {
-  const besides = others.map(({ lab, bundle: { script, filename } }) => [
-    lab.number,
-    { script, filename },
-  ]);
+  const besides = await Promise.all(
+    others.map(async ({ lab, bundle }) => [lab.number, await scriptFor(target, bundle)]),
+  );
   const start = async (
     loaded: Subject,
     bundle: Bundle | LoadFailure,
   ): Promise<LoadedChildren | FailedLoad> => {
     if (!bundle.ok) return bundle;
-    const script = target.debug === true ? bundle.mapped() : bundle.script;
-    const parts = { script, filename: bundle.filename, others: Object.fromEntries(besides) };
+    const parts = { ...(await scriptFor(target, bundle)), others: Object.fromEntries(besides) };
     const replies = await Promise.all(runners.map((runner) => runner.load(parts)));
     const reply = replies.find((each) => each !== undefined);
     if (reply) {

@@ -7,6 +7,12 @@ import type { Place } from '#checkpoint';
 /** The file name of the bundled code under test in stack traces. */
 export const SCRIPT = 'parts-under-test.js';
 
+/** What follows that file name if the script is instrumented: if it calls the step counter. */
+export const COUNTED_SUFFIX = '?counted';
+
+/** The name of the step counter in an instrumented script. Underscores follow it if the code has this name too. */
+export const COUNTER_NAME = '$steps';
+
 /** The id that a request uses instead of a check's id to run the checkpoint's comparison. */
 export const VERSUS = 'versus';
 
@@ -23,7 +29,7 @@ export interface IdeaInput {
 export interface Limits {
   /** The time limit for starting the kit script. A machine that needs longer cannot grade. */
   readonly startMs: number;
-  /** The time limit for one input, and for loading the parts. */
+  /** The time limit for one input, and for loading the parts, if steps are not counted. */
   readonly replyMs: number;
   /** The heap limit. */
   readonly memoryMB: number;
@@ -42,6 +48,12 @@ export const LIMITS: Limits = {
 };
 
 /**
+ * If steps are counted, the time limit is this many times as long. It is then only a backstop for work that is not
+ * counted, such as that of a regular expression.
+ */
+export const BACKSTOP_FACTOR = 5;
+
+/**
  * A request that controls the warm-up, before any code is loaded. With `true`, the child runs the kit's own code so
  * that the engine optimises it. With `false`, the child stops after the current input, and replies `ready`.
  */
@@ -57,6 +69,8 @@ export interface Script {
   readonly script: string;
   /** The script's name in stack traces. */
   readonly filename: string;
+  /** Whether the script is instrumented. Its function then takes the step counter too. */
+  readonly isCounted?: boolean;
 }
 
 /** A request to load the parts from one script. It must come before any `ObserveRequest`. */
@@ -91,18 +105,18 @@ export type ChildOutcome =
       readonly message: string;
       readonly stack: string;
     }
-  /** The check tried to measure memory, and the host cannot do that. */
-  | { readonly kind: 'unmeasured' }
+  /** The check tried to measure memory in a browser, or to count steps under a debugger. */
+  | { readonly kind: 'unmeasured'; readonly what: 'memory' | 'steps' }
   /** The observation is an unexpected promise, or is too large. */
   | { readonly kind: 'unusable'; readonly reason: string };
 
-/** A report that the child has exited or was killed. */
+/** A report that the code was stopped. After `steps`, the child drops the rest of the request, but lives on. */
 export interface ChildExit {
   readonly kind: 'died';
-  readonly how: 'time' | 'memory' | 'ended';
+  readonly how: 'steps' | 'time' | 'memory' | 'ended';
   /** A one-line explanation, as a sentence without its subject: `was still running after 2 s`. */
   readonly reason: string;
-  /** The stack trace at the moment of the timeout. It is empty if it is not known. */
+  /** The stack trace at the moment of the stop. It is empty if it is not known. */
   readonly stack?: string;
 }
 
@@ -127,15 +141,17 @@ export const printedIn = ({ printed, printedByNodes }: ConsoleOutput): ConsoleOu
 export type ChildMessage =
   | { readonly kind: 'ready' }
   | { readonly kind: 'begun'; readonly batch: number }
-  | ({
-      readonly batch: number;
-      /** The time spent on this input, from `usedMs`. If it is processor time, other work does not change it. */
-      readonly spentMs: number;
-    } & ChildOutcome &
-      ConsoleOutput);
+  | ({ readonly batch: number } & Reply);
 
 /** Everything that the grader receives about one input. */
-export type Reply = (ChildOutcome | ChildExit) & ConsoleOutput;
+export type Reply = (ChildOutcome | ChildExit) &
+  ConsoleOutput & {
+    /** The share of its budget that the input has used, if steps are counted. */
+    readonly budgetShare?: number;
+  };
+
+/** This environment variable is set for a child that runs under a debugger. */
+export const DEBUGGED = 'MURMURATION_DEBUGGED';
 
 /** This environment variable lists, as JSON, the missing built-ins for which the child sets traps. */
 export const TRAPS = 'MURMURATION_TRAPS';

@@ -17,6 +17,8 @@ export interface SeedResult {
   readonly checks: readonly CheckResult[];
   /** The remarks of the probes. Only a subject that passes every check gets any. */
   readonly remarks: readonly Remark[];
+  /** For each check, the largest share of its budget that one input has used. */
+  readonly budgetShares: ReadonlyMap<string, number>;
 }
 
 /**
@@ -59,6 +61,20 @@ export const seedNames = (count: number): string[] =>
 /** The seeds of one grading. The questions of a learner change with the seed as well. */
 export const seedsOf = (seed: string): Seeds => ({ seed, ownSeed: `own${seed}` });
 
+/** Wraps loaded code, so that `shares` receives the largest share of the budget that each check uses. */
+const metered = (loaded: LoadedCode, shares: Map<string, number>): LoadedCode => ({
+  ...loaded,
+  runner: {
+    ...loaded.runner,
+    async *observe(check, ...rest) {
+      for await (const reply of loaded.runner.observe(check, ...rest)) {
+        shares.set(check, Math.max(shares.get(check) ?? 0, reply.budgetShare ?? 0));
+        yield reply;
+      }
+    },
+  },
+});
+
 /**
  * Grades a subject under each seed in turn.
  *
@@ -68,12 +84,14 @@ export const gradeSeeds = async (
   target: Target,
   { checks, seeds, untilFirst, child }: SeedTerms,
 ): Promise<readonly SeedResult[]> => {
-  const gradeAll = async (code: LoadedCode): Promise<readonly SeedResult[]> => {
-    const { answersProblem } = code.code.subject;
+  const gradeAll = async (loaded: LoadedCode): Promise<readonly SeedResult[]> => {
+    const { answersProblem } = loaded.code.subject;
     if (answersProblem) throw new Error(answersProblem.reason);
     const graded: SeedResult[] = [];
     for (const seed of seeds) {
       const terms = seedsOf(seed);
+      const budgetShares = new Map<string, number>();
+      const code = metered(loaded, budgetShares);
       const results: CheckResult[] = [];
       for (const check of checks) {
         const result = await gradeCheck(code, check, terms);
@@ -86,7 +104,7 @@ export const gradeSeeds = async (
           remarks.push(...(await remarksOn({ loaded: code, check, seeds: terms })));
         }
       }
-      graded.push({ seed, checks: results, remarks });
+      graded.push({ seed, checks: results, remarks, budgetShares });
     }
     return graded;
   };

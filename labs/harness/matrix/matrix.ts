@@ -4,6 +4,7 @@
  *
  *   stub        every check reports that its task is not written; the warm-up's stub fails every check
  *   correct     the solution, the reference and the wheats (other correct programs) pass under every seed
+ *   margin      these programs use at most a tenth of the budget of steps
  *   mutants     each of these wrong programs is caught first by the check that it names, with its diagnosis
  *   slips       a mutant with a small mistake fails no second check
  *   checks      none is idle: each catches a mutant that names it
@@ -79,12 +80,23 @@ const wordsOf = ({ id, verdict, finding, reason }: CheckResult): string => {
 const stubProblems = ({ checks }: SeedResult, { isWarmUp }: Lab): string[] =>
   checks.filter(({ verdict }) => verdict !== (isWarmUp ? 'fail' : 'unfinished')).map(wordsOf);
 
-const rightProblems = ({ checks }: SeedResult): string[] =>
+const failures = ({ checks }: SeedResult): string[] =>
   checks.filter(({ verdict }) => verdict !== 'pass').map(wordsOf);
+
+/** A learner's correct program may be this many times as slow as those of the lab's author. */
+const MARGIN = 10;
+
+const marginProblems = ({ budgetShares }: SeedResult): string[] =>
+  [...budgetShares]
+    .filter(([, share]) => share * MARGIN > 1)
+    .map(
+      ([id, share]) =>
+        `${id} uses ${Math.ceil(100 * share)} % of its budget, and ${100 / MARGIN} % is the most`,
+    );
 
 /** Learners read the solution and the reference, so these get no remark either. */
 const modelProblems = (result: SeedResult): string[] => [
-  ...rightProblems(result),
+  ...failures(result),
   ...result.remarks.map(({ check, name }) => `${check} remarks ${name}`),
 ];
 
@@ -128,10 +140,7 @@ const checksFor = (
 interface Job extends Pick<MatrixRow, 'lab' | 'kind' | 'name' | 'seeds' | 'claimedBy' | 'edited'> {
   readonly checks: readonly Check[];
   readonly untilFirst: boolean;
-  /**
-   * Whether the subject may share a child with others. Correct code may not, because it must meet the time limits in a
-   * new child. Nor may code that loops, because a timeout shortens those limits.
-   */
+  /** Whether the subject may share a child with others. Correct code may not, because it must pass in a new child. */
   readonly shares?: boolean;
   problemsOf(result: SeedResult): readonly string[];
   /** Calls `use` with the target. The target's files may be deleted when `use` has finished. */
@@ -155,7 +164,10 @@ const jobsOf = async (lab: Lab, terms: MatrixTerms): Promise<readonly Job[]> => 
     seeds,
     checks,
     untilFirst: true,
-    problemsOf: kind === 'wheat' ? rightProblems : modelProblems,
+    problemsOf: (result) => [
+      ...(kind === 'wheat' ? failures : modelProblems)(result),
+      ...marginProblems(result),
+    ],
     withTarget: (use) => use(target),
     ...more,
   });
@@ -203,7 +215,7 @@ const jobsOf = async (lab: Lab, terms: MatrixTerms): Promise<readonly Job[]> => 
           seeds: mutantSeeds,
           checks: checksFor(mutant, checks, sampled),
           untilFirst: mutant.isSlip !== true,
-          shares: mutant.diagnosis !== NO_RESULT,
+          shares: true,
           claimedBy: mutant.killedBy,
           edited: mutant.place ? [mutant.place] : editedBy(lab, checks, mutant.edits),
           problemsOf: mutantProblems(mutant),

@@ -54,7 +54,6 @@ const firstFailure = async (
   return undefined;
 };
 
-/** Code that loops costs one time limit. The next change then gets a new child, and the full limit. */
 const gradeChange = async (
   target: Target,
   terms: MutationTerms,

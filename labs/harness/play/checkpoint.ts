@@ -4,6 +4,7 @@
  * is written, and the other judges them like a schedule from the learner's `schedules.txt`.
  */
 import { check, type Checkpoint } from '#checkpoint';
+import { BUDGET } from '#labs/harness/checks/step-counter.ts';
 import { adapter } from '#labs/lab-07-gossip-sync/adapter.ts';
 import { own } from '#labs/lab-07-gossip-sync/checks/gossip.ts';
 import { playText } from '#labs/harness/gossip-world/laws.ts';
@@ -62,6 +63,7 @@ export const raftPlayCheck = check<OwnSchedule, Seen>({
 });
 
 export const checkpoint: Checkpoint = {
+  budget: BUDGET,
   checks: [playCheck, own.check, raftPlayCheck, raftOwn.check],
   notCovered: '',
   reference: {},

@@ -8,6 +8,7 @@ import { FILLER, handOver, type ByteForm } from '#labs/harness/checks/awkward.ts
 import { named } from '#labs/harness/checks/calling.ts';
 import { quietly } from '#labs/harness/checks/quietly.ts';
 import { literalOf, valueText } from '#labs/harness/world/value-text.ts';
+import { allowElements } from '#labs/harness/checks/step-counter.ts';
 import { attempt, decoderOf, hexOf, isKnown } from './feeding.ts';
 import { OVERWRITTEN, SHARED_STATE } from './judging.ts';
 import { circumstancesOf, isReused, LENGTH_BYTES, thousands, type Stream } from './streams.ts';
@@ -69,6 +70,7 @@ const decode = (parts: Parts, long: LongStream): Difference | null => {
   const { bytes: whole, ends } = framesOf(long, PATTERN);
   const { form, missingBytes, bodyBytesMax = FRAME_BYTES_MAX, chunkBytes = [whole.length] } = long;
   const stream = whole.subarray(0, whole.length - (missingBytes ?? 0));
+  allowElements(whole.length);
   const found: { readonly call: string; readonly body: unknown }[] = [];
 
   const differenceAt = (index: number): Difference | undefined => {

@@ -1,8 +1,8 @@
 /**
- * Check 02.8 (frames): measures the memory that the learner's decoder needs when frames arrive in small chunks, and
- * compares it with the reference in the same process. There are four cases:
+ * Check 02.8 (frames): measures what the learner's decoder costs when frames arrive in small chunks. There are four
+ * cases:
  *
- *   copying    a long frame in small chunks: the memory that is allocated until it is complete
+ *   copying    a long frame in small chunks: the operations until it is complete, beside those for a shorter frame
  *   waiting    a frame that arrives byte by byte, without its last byte: the memory that is held
  *   idle       long frames that are all complete: the memory that is still held
  *   announced  a length of 1 MiB and one byte of the body: the memory that is held
@@ -11,9 +11,15 @@
  */
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import { FRAME_BYTES_MAX } from '#contracts/frames.ts';
-import type { Decoder, Found } from '../given.ts';
 import * as reference from '../reference.ts';
-import { allocatedBy, heldBytes } from '#labs/harness/checks/memory.ts';
+import { heldBytes } from '#labs/harness/checks/memory.ts';
+import {
+  allowElements,
+  type Growth,
+  isSuperlinear,
+  operationsOf,
+  SIZE_FACTOR,
+} from '#labs/harness/checks/step-counter.ts';
 import { decoderOf } from './feeding.ts';
 import { decodes } from './judging.ts';
 import { failsBySize } from './size-once.ts';
@@ -32,28 +38,28 @@ interface Slow {
   readonly isHidden?: true;
 }
 
-/** The measured memory of the learner's decoder and of the reference, both in bytes. */
-interface Price {
+/** The memory that the learner's decoder holds, and that of the reference, in bytes. */
+interface Held {
   readonly yours: number;
   readonly reference: number;
-  /** Whether the learner's decoder returned the body. Only the case `copying` tests this. */
+}
+
+/** The operations for each byte of a frame, and whether the decoder returned its body. */
+interface Copying extends Growth {
   readonly isFound: boolean;
 }
 
+type Price = Held | Copying;
+
 /**
- * The bytes of memory that one byte of the stream may cost. Correct decoders allocate 2 to 45, and hold 1 to 12 (12
- * with a list of numbers). A decoder that makes a longer array for each of 2 048 chunks allocates 1 000, and one that
- * keeps an object for each byte holds 200. After 8 complete frames, a decoder may hold the room for two, whereas one
- * that keeps them all holds 1 for each byte.
+ * What one byte of the stream may cost: operations for `copying`, and otherwise bytes of memory. Correct decoders need
+ * 3 to 25 operations, and hold 1 to 12 bytes (12 with a list of numbers). One that keeps an object for each byte holds
+ * 200. After 8 complete frames, a decoder may hold the room for two, whereas one that keeps them all holds 1 for each
+ * byte.
  */
 const MOST = { copying: 200, waiting: 50, idle: 0.5 } as const;
 
 const PIECES = 2_048;
-/**
- * The pushes in one measured step. A measurement takes longer than a push, but in a much longer step a garbage
- * collection would hide too much.
- */
-const PUSHES_IN_A_STEP = 4;
 const FRAMES = 8;
 const FRAME_BYTES = 65_536;
 const DECODERS = 4;
@@ -65,13 +71,8 @@ const MIB = 1_048_576;
 const SHOWN_BYTES_MIN = 100 * MIB;
 /** What 1 000 peers that announce a frame and then stop may cost, to meet the goal. */
 const GOAL_BYTES = 128 * MIB;
-/**
- * Allocated bytes vary with what the engine has optimised, so the figure (the number that a learner tries to improve)
- * is rounded up to one of these.
- */
-const STEPS_MIB = [2, 6, 20, 60];
 /** The figure of the reference. A test measures it. */
-const REFERENCE_MIB = 6;
+const REFERENCE_OPERATIONS = 6;
 
 const streamOf = ({ bodyBytes, bytes }: Slow): Uint8Array => {
   const stream = new Uint8Array(bytes).fill(0xa1);
@@ -81,31 +82,36 @@ const streamOf = ({ bodyBytes, bytes }: Slow): Uint8Array => {
   return stream;
 };
 
-/**
- * Yields steps that each call `push` a few times. The chunks are made before their step, and `hear` receives the
- * results.
- */
-function* pushes(decoder: Decoder, slow: Slow, hear: (found: Found) => void = () => {}) {
+function* chunksOf(slow: Slow): Generator<Uint8Array> {
   const stream = streamOf(slow);
-  for (let at = 0; at < stream.length;) {
-    const pieces: Uint8Array[] = [];
-    while (pieces.length < PUSHES_IN_A_STEP && at < stream.length) {
-      pieces.push(stream.slice(at, (at += slow.pieceBytes)));
-    }
-    yield () => {
-      for (const piece of pieces) decoder.push(piece).forEach(hear);
-    };
-  }
+  allowElements(stream.length);
+  for (let at = 0; at < stream.length; at += slow.pieceBytes)
+    yield stream.slice(at, at + slow.pieceBytes);
 }
 
-const allocatedFor = (parts: Parts, slow: Slow) => {
-  let isFound = false;
+/** Counts the operations for each byte of one frame. The count stops above the limit, because going on would be slow. */
+const countFor = (parts: Parts, slow: Slow) => {
+  let [operations, isFound] = [0, false];
   // The limit is above the length of the body, because 02.6 tests a body at the limit.
   const decoder = decoderOf(parts, Math.min(slow.bodyBytes + 2 * LENGTH_BYTES, FRAME_BYTES_MAX));
-  const steps = pushes(decoder, slow, ({ length }) => (isFound = length === slow.bodyBytes));
-  // Measuring stops at twice the limit, because going on would be slow and could not change the verdict.
-  return { bytes: allocatedBy(steps, 2 * MOST.copying * slow.bytes), isFound };
+  for (const chunk of chunksOf(slow)) {
+    operations += operationsOf(() =>
+      decoder.push(chunk).forEach(({ length }) => (isFound = length === slow.bodyBytes)),
+    );
+    if (operations > MOST.copying * slow.bytes) break;
+  }
+  return { perByte: operations / slow.bytes, isFound };
 };
+
+const copyingOf = (parts: Parts, slow: Slow): Copying => {
+  const { perByte: long, isFound } = countFor(parts, slow);
+  const bytes = slow.bytes / SIZE_FACTOR;
+  const short = countFor(parts, { ...slow, bytes, bodyBytes: bytes - LENGTH_BYTES }).perByte;
+  return { short, long, isFound };
+};
+
+const copiesTooMuch = (copying: Copying): boolean =>
+  copying.long > MOST.copying || isSuperlinear(copying);
 
 /**
  * Returns the bytes that one decoder of each program holds. A measurement is slow, so the one after a program also
@@ -115,7 +121,7 @@ const heldFor = (programs: readonly Parts[], slow: Slow): readonly number[] => {
   const groups = programs.map((parts) =>
     Array.from({ length: DECODERS }, () => {
       const decoder = decoderOf(parts, slow.bodyBytes);
-      for (const step of pushes(decoder, slow)) step();
+      for (const chunk of chunksOf(slow)) decoder.push(chunk);
       return decoder;
     }),
   );
@@ -131,14 +137,10 @@ const heldFor = (programs: readonly Parts[], slow: Slow): readonly number[] => {
 const REFERENCE: Parts = { frames: { ...reference } };
 
 const priceOf = (learners: Parts, slow: Slow): Price => {
-  const programs = slow.isHidden ? [learners] : [learners, REFERENCE];
-  if (slow.case === 'copying') {
-    const [yours, other] = programs.map((parts) => allocatedFor(parts, slow));
-    return { yours: yours!.bytes, reference: other?.bytes ?? 0, isFound: yours!.isFound };
-  }
-  const measure = (): Price => {
-    const [yours, other] = heldFor(programs, slow);
-    return { yours: yours!, reference: other ?? 0, isFound: false };
+  if (slow.case === 'copying') return copyingOf(learners, slow);
+  const measure = (): Held => {
+    const [yours, other] = heldFor(slow.isHidden ? [learners] : [learners, REFERENCE], slow);
+    return { yours: yours!, reference: other ?? 0 };
   };
   const first = measure();
   const bytesMax = slow.case === 'announced' ? GOAL_BYTES / 1_000 : MOST[slow.case] * slow.bytes;
@@ -149,8 +151,9 @@ const priceOf = (learners: Parts, slow: Slow): Price => {
   return second.yours < first.yours ? second : first;
 };
 
-/** Whether the frame had to be found, and was not. */
-const isLost = (slow: Slow, { isFound }: Price): boolean => slow.case === 'copying' && !isFound;
+/** Whether a frame was not found, although the count went on to its end. */
+const isLost = (price: Price): boolean =>
+  'isFound' in price && !price.isFound && price.long <= MOST.copying;
 
 /** The price, or null if the code decodes only short frames, which 02.4 reports. */
 const observe = (parts: Parts, slow: Slow, _others: unknown, load = () => parts): Price | null => {
@@ -162,7 +165,7 @@ const observe = (parts: Parts, slow: Slow, _others: unknown, load = () => parts)
     failsBySize(load, { frames, bodyBytes: [bodyBytes], chunkBytes, form: 'plain' });
   try {
     const price = priceOf(parts, slow);
-    return isLost(slow, price) && price.yours <= MOST.copying * bytes && isBySize() ? null : price;
+    return isLost(price) && isBySize() ? null : price;
   } catch (error) {
     if (isBySize()) return null;
     throw error;
@@ -196,18 +199,22 @@ const inputText = (slow: Slow): string =>
     ? `${FRAMES} frames of ${sizeText(slow.bodyBytes)}, all complete`
     : `one frame: ${caseText(slow)}`;
 
+const whyQuadratic = ({ bytes }: Slow, { short, long }: Copying): Omit<Finding, 'input'> => {
+  const isCut = long > MOST.copying;
+  const ofShort = `${Math.round(short)} in a frame of ${sizeText(bytes / SIZE_FACTOR)}`;
+  return {
+    diagnosis: 'copies-again-and-again',
+    headline: 'Buffering one frame copies its bytes again and again',
+    saw: `each byte costs ${isCut ? `more than ${MOST.copying}` : Math.round(long)} operations${short > MOST.copying ? '' : `, and ${ofShort}`}`,
+    expected: `about the same for a long frame as for a short one, and at most ${MOST.copying}`,
+    because:
+      'the cost must grow with the bytes only; to copy all buffered bytes for each chunk, or after a fixed number of bytes, is quadratic',
+  };
+};
+
 /** Returns the finding for a memory cost that is too high. */
 const tooMuch = ({ case: name, bytes }: Slow, yours: number): Omit<Finding, 'input'> => {
   switch (name) {
-    case 'copying':
-      return {
-        diagnosis: 'copies-again-and-again',
-        headline: 'Buffering one frame allocates too much memory',
-        saw: `more than ${sizeText(Math.min(yours, 2 * MOST.copying * bytes))} allocated for one frame`,
-        expected: `at most ${sizeText(MOST.copying * bytes)}`,
-        because:
-          'the cost must grow with the bytes only; to copy all buffered bytes for each chunk, or after a fixed number of bytes, is quadratic',
-      };
     case 'waiting':
       return {
         diagnosis: 'an-object-for-each-piece',
@@ -232,9 +239,12 @@ const tooMuch = ({ case: name, bytes }: Slow, yours: number): Omit<Finding, 'inp
 const judge = (slow: Slow, price: Price | null): Finding | undefined => {
   const { case: name, bytes } = slow;
   const input = inputText(slow);
-  if (price && name !== 'announced' && price.yours > MOST[name] * bytes)
-    return { input, ...tooMuch(slow, price.yours) };
-  if (price && !isLost(slow, price)) return undefined;
+  if (price && 'yours' in price) {
+    const isTooMuch = name !== 'announced' && price.yours > MOST[name] * bytes;
+    return isTooMuch ? { input, ...tooMuch(slow, price.yours) } : undefined;
+  }
+  if (price && !isLost(price))
+    return copiesTooMuch(price) ? { input, ...whyQuadratic(slow, price) } : undefined;
   return {
     diagnosis: 'long-frame-lost',
     headline: 'A long frame in small chunks is not found',
@@ -247,6 +257,13 @@ const judge = (slow: Slow, price: Price | null): Finding | undefined => {
 
 /** An input whose cost can be measured even for a decoder that loses long frames. */
 const SHORT_FRAMES: Slow = { case: 'idle', bodyBytes: 60, bytes: MIB / 2, pieceBytes: 64 };
+
+/** Returns the price of the last input of a case, after a pass. */
+const priceIn = (name: Case, prices: readonly (Price | null)[], slows: readonly Slow[]) =>
+  prices[slows.findLastIndex((slow) => slow.case === name)];
+
+const meetsGoal = (prices: readonly (Price | null)[], slows: readonly Slow[]): boolean =>
+  1_000 * (priceIn('announced', prices, slows) as Held).yours <= GOAL_BYTES;
 
 export const priceCheck: Check = check<Slow, Price | null>({
   id: '02.8',
@@ -294,17 +311,16 @@ export const priceCheck: Check = check<Slow, Price | null>({
   },
   inputText,
   goal(prices, slows) {
-    const yours = prices[slows.findIndex((slow) => slow.case === 'announced')]?.yours ?? Infinity;
     return {
-      isMet: 1_000 * yours <= GOAL_BYTES,
+      isMet: meetsGoal(prices, slows),
       text: `1 000 peers that announce 1 MiB and then stop cost at most ${sizeText(GOAL_BYTES)}`,
     };
   },
   proves(_, prices, slows) {
-    const lineOf = (slow: Slow, { yours, reference }: Price): string => {
-      if (slow.case === 'copying') {
-        return `${caseText(slow)}: this code allocates ${sizeText(yours)}, reference ${sizeText(reference)}`;
-      }
+    const lineOf = (slow: Slow, price: Price): string => {
+      if ('long' in price)
+        return `${caseText(slow)}: ${Math.round(price.long)} operations for each byte`;
+      const { yours, reference } = price;
       // One peer costs little, and there can be many.
       const [here, there] = [yours, reference].map((bytes) =>
         1_000 * bytes < SHOWN_BYTES_MIN
@@ -321,14 +337,12 @@ export const priceCheck: Check = check<Slow, Price | null>({
     return shown.join('\n');
   },
   figure(prices, slows) {
-    const bytesOf = (name: Case): number =>
-      prices[slows.findLastIndex((slow) => slow.case === name)]?.yours ?? Infinity;
     return {
-      value: STEPS_MIB.find((step) => bytesOf('copying') <= step * MIB) ?? MOST.copying,
-      reference: REFERENCE_MIB,
-      unit: 'MiB at most allocated for a 1 MiB frame',
+      value: Math.round((priceIn('copying', prices, slows) as Copying).long),
+      reference: REFERENCE_OPERATIONS,
+      unit: 'operations for each byte of a 1 MiB frame',
       better: 'less',
-      ...(1_000 * bytesOf('announced') > GOAL_BYTES && {
+      ...(!meetsGoal(prices, slows) && {
         price: 'your decoder reserves memory for bytes that may never come',
       }),
     };

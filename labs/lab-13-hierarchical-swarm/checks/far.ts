@@ -32,7 +32,7 @@ import * as reference from '../reference/overlay.ts';
 import { farIn, SITE_AGENTS } from '../swarm.ts';
 import { agentsFrom } from './groups.ts';
 import { AMBASSADORS, GROUPS } from './slips.ts';
-import { slowReadsOf } from './work.ts';
+import { slowGrowthOf } from './work.ts';
 
 interface Seen {
   readonly own: Built;
@@ -110,8 +110,8 @@ export const farCheck: Check = check({
     const functions = functionsOf(parts);
     const own = build(functions, functions.design());
     const areStrangers = groupsStrangers(parts);
-    // A slow `groups` is the subject of 13.7. With a dozen more designs, it would run out of time here.
-    const others = (slowReadsOf(parts) ? [] : designsAround(own)).flatMap((design) => {
+    // A slow `groups` is the subject of 13.7. With a dozen more designs, it would use up the steps here.
+    const others = (slowGrowthOf(parts) ? [] : designsAround(own)).flatMap((design) => {
       try {
         return [build(functionsOf(load()), design)];
       } catch {

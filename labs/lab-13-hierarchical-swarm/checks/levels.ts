@@ -11,6 +11,7 @@ import {
   type Probe,
   type TraceLine,
 } from '#checkpoint';
+import type { Growth } from '#labs/harness/checks/step-counter.ts';
 import { BEYOND } from '#labs/harness/checks/awkward.ts';
 import { counted } from '#labs/harness/context/layout.ts';
 import { rankBy, type Group } from '../given.ts';
@@ -32,7 +33,7 @@ import {
   PLAIN,
   type Asked,
 } from './swarms.ts';
-import { type Reads, slowReadsOf, whyTooSlow } from './work.ts';
+import { slowGrowthOf, whyTooSlow } from './work.ts';
 
 export interface Seen {
   readonly levels: Levels;
@@ -43,7 +44,7 @@ export interface Seen {
    * The read counts (see `work.ts`) of a `groups` that is too slow. That function would run out of time with this many
    * agents, so the input fails at once.
    */
-  readonly slow?: Reads;
+  readonly slow?: Growth;
 }
 
 /** A group, and its members that are in the next level. */
@@ -312,7 +313,7 @@ export const levelCheck: Check = check({
   ],
   uses: [GROUPS, AMBASSADORS],
   observe(parts, asked): Seen | null {
-    const slow = asked.agents >= LARGE.agents && slowReadsOf(parts);
+    const slow = asked.agents >= LARGE.agents && slowGrowthOf(parts);
     if (slow) return { levels: [], slow };
     const withFewerGroups = (): Levels => levelsOf(functionsOf(parts), pairs(BEYOND_SHORT_STACK));
     if (asked.agents === MANY_GROUPS.agents && !overflowsShortStack(withFewerGroups)) return null;

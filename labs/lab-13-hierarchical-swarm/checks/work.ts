@@ -1,63 +1,42 @@
 /**
  * Check 13.7 of lab 13 (hierarchical swarm) tests that the work of `groups` grows linearly with the number of members.
  *
- * The check counts reads of the members. A copy made with `[...members]` is a plain list, whose reads cannot be
- * counted. So there is also a long list, on which a program that moves or copies the rest again and again exceeds the
- * time limit.
+ * The check counts the operations for two lists, and compares them. A much longer list then tests the result.
  */
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
-import { passesQuietly, quietly } from '#labs/harness/checks/quietly.ts';
+import { passesQuietly } from '#labs/harness/checks/quietly.ts';
+import {
+  canCountSteps,
+  type Growth,
+  isSuperlinear,
+  operationsOf,
+  SIZE_FACTOR,
+} from '#labs/harness/checks/step-counter.ts';
 import { grouped } from '#reference/commands/swarm/chart.ts';
 import type { Group } from '../given.ts';
 import { functionsOf, type Functions } from '../parts.ts';
 import { agentsFrom } from './groups.ts';
 import { GROUPS } from './slips.ts';
 
-const SIZE = 10;
-const FEW = 100;
-const MANY = 1_000;
+const SIZE = 4;
+const FEW = 128;
+const MANY = SIZE_FACTOR * FEW;
 
 interface Long {
   readonly members: number;
   readonly size: number;
-  /** Whether to skip the long list, and only count the reads of the short lists. */
-  readonly onlyReads?: boolean;
+  /** Whether to skip the long list, and only count the operations for the short lists. */
+  readonly onlyCounts?: boolean;
 }
 
-/** One pass over this list takes some hundredths of a second. A pass for each group takes many seconds. */
-const LONG: Long = { members: 400_000, size: 4 };
+const LONG: Long = { members: 400_000, size: SIZE };
 /**
  * This input is a probe, which costs no points, because no design that keeps its contacts inside a site has such large
  * groups.
  */
 const HUGE_GROUPS: Long = { members: 300_000, size: 150_000 };
-/**
- * The factor by which the reads per member may grow, because sorting costs a little more for each member of a long
- * list.
- */
-const SLACK = 2;
 
-/** Wraps a list to count how often its items are read. Lists that its methods return are wrapped too. */
-const watched = <Item>(items: readonly Item[], count: () => void): readonly Item[] =>
-  new Proxy(items, {
-    get(target, key, receiver): unknown {
-      const value: unknown = Reflect.get(target, key, receiver);
-      if (typeof key === 'string' && /^\d/.test(key)) count();
-      if (typeof value !== 'function') return value;
-      return (...given: unknown[]): unknown => {
-        const made: unknown = Reflect.apply(value, receiver, given);
-        return Array.isArray(made) && made !== receiver ? watched(made, count) : made;
-      };
-    },
-  });
-
-/** The number of reads for the list of `FEW` members, and for the list of `MANY`. */
-export interface Reads {
-  readonly few: number;
-  readonly many: number;
-}
-
-interface Seen extends Reads {
+interface Seen extends Growth {
   /**
    * A summary of a wrong result for the long list: the number of groups, the size of the largest, and how many members
    * are in exactly one.
@@ -67,34 +46,36 @@ interface Seen extends Reads {
   readonly isWrongIfShort?: boolean;
 }
 
-const growsTooFast = ({ few, many }: Reads): boolean => many / MANY > (SLACK * few) / FEW;
-
-const readsOf = (parts: Parts): Reads => {
-  const readsFor = (count: number): number => {
-    let [reads, readsAtEnd] = [0, 0];
-    const members = watched(agentsFrom(0, count), () => reads++);
-    /** Calls the learner's `groups` and saves the count, so that the kit's own reads of the result are left out. */
+const growthOf = (parts: Parts): Growth => {
+  const perMember = (count: number): number => {
+    let operations = 0;
+    /** Counts only the learner's `groups`, and not the kit's own reading of the result. */
     const groups: Functions['groups'] = (...given) => {
-      const made = (parts['overlay'] as unknown as Functions).groups(...given);
-      readsAtEnd = reads;
+      let made: readonly Group[] = [];
+      operations = operationsOf(
+        () => (made = (parts['overlay'] as unknown as Functions).groups(...given)),
+      );
       return made;
     };
-    functionsOf({ overlay: { groups } }).groups(members, SIZE);
-    return readsAtEnd;
+    functionsOf({ overlay: { groups } }).groups(agentsFrom(0, count), SIZE);
+    return operations / count;
   };
-  return { few: readsFor(FEW), many: readsFor(MANY) };
+  return { short: perMember(FEW), long: perMember(MANY) };
 };
 
-/** Returns the read counts if the work of `groups` grows too fast. An exception is ignored, because 13.7 reports it. */
-export const slowReadsOf = (parts: Parts): Reads | undefined =>
-  passesQuietly(() => growsTooFast(readsOf(parts))) ? quietly(() => readsOf(parts)) : undefined;
+/** Returns the counts if the work of `groups` grows too fast. An exception is ignored, because 13.7 reports it. */
+export const slowGrowthOf = (parts: Parts): Growth | undefined => {
+  let growth: Growth | undefined;
+  const isSlow = canCountSteps() && passesQuietly(() => isSuperlinear((growth = growthOf(parts))));
+  return isSlow ? growth : undefined;
+};
 
-export const whyTooSlow = ({ few, many }: Reads): Finding => ({
+export const whyTooSlow = ({ short, long }: Growth): Finding => ({
   diagnosis: 'work-grows-too-fast',
-  headline: 'The more members there are, the more often groups reads each of them',
+  headline: 'The more members there are, the more work groups does for each of them',
   input: `${grouped(FEW)} members, then ${grouped(MANY)}; groups of ${SIZE}`,
-  saw: `each of ${grouped(FEW)} members is read ${Math.round(few / FEW)} times, and each of ${grouped(MANY)} is read ${Math.round(many / MANY)} times`,
-  expected: 'the same number of times for both lists',
+  saw: `each of ${grouped(FEW)} members costs ${grouped(short)} operations, and each of ${grouped(MANY)} costs ${grouped(long)}`,
+  expected: 'about the same number for both lists',
   because:
     'there can be a million members, so searching, moving or copying the list for each group would take hours',
 });
@@ -130,16 +111,15 @@ export const workCheck: Check = check({
   place: { file: 'overlay.ts', symbol: 'groups' },
   inputs: () => [LONG],
   observe(parts, asked, _, load = () => parts): Seen {
-    const reads = readsOf(parts);
-    if (asked.onlyReads || growsTooFast(reads)) return reads;
+    const growth = growthOf(parts);
+    if (asked.onlyCounts || isSuperlinear(growth)) return growth;
     const wrong = wrongIn(load(), asked);
-    if (!wrong) return reads;
+    if (!wrong) return growth;
     const isWrongIfShort = passesQuietly(
       () =>
-        GROUPS.hasTheIdea(load()) &&
-        wrongIn(load(), { members: FEW, size: LONG.size }) !== undefined,
+        GROUPS.hasTheIdea(load()) && wrongIn(load(), { members: FEW, size: SIZE }) !== undefined,
     );
-    return { ...reads, wrong, isWrongIfShort };
+    return { ...growth, wrong, isWrongIfShort };
   },
   judge(asked, seen): Finding | undefined {
     const { wrong } = seen;
@@ -154,10 +134,10 @@ export const workCheck: Check = check({
         because: 'the properties of 13.1 hold for up to a million members',
       };
     }
-    return growsTooFast(seen) ? whyTooSlow(seen) : undefined;
+    return isSuperlinear(seen) ? whyTooSlow(seen) : undefined;
   },
   causes: ({ input, observation }) =>
-    observation?.isWrongIfShort ? [{ check: '13.1', control: { ...input, onlyReads: true } }] : [],
+    observation?.isWrongIfShort ? [{ check: '13.1', control: { ...input, onlyCounts: true } }] : [],
   probes: [
     {
       name: 'huge-groups',
@@ -166,9 +146,9 @@ export const workCheck: Check = check({
     },
   ],
   inputText: (asked) =>
-    `up to ${longText(asked)}; there is time to go through them once, but not to search, move or copy a list again and again`,
+    `up to ${longText(asked)}; the steps suffice to go through them, but not to search, move or copy a list again and again`,
   proves(_, observations) {
-    const { few, many } = observations[0]!;
-    return `groups reads its members ${grouped(few)} times for ${grouped(FEW)}, and ${grouped(many)} times for ${grouped(MANY)}; it also ends for ${grouped(LONG.members)}`;
+    const { short, long } = observations[0]!;
+    return `operations for each member: ${short.toFixed(1)} with ${grouped(FEW)} members, and ${long.toFixed(1)} with ${grouped(MANY)}; it also ends for ${grouped(LONG.members)}`;
   },
 });

@@ -49,18 +49,6 @@ export interface InputJob extends Job {
   readonly token?: string | undefined;
 }
 
-/** A report that the code may be in an endless loop, because it has worked on one input for a long time. */
-export interface Suspicion {
-  /** The id of the check. It is undefined while the files are loaded. */
-  readonly check: string | undefined;
-  /** The console output for that input so far. */
-  readonly printed: string;
-}
-
-/** Either a check has ended, or a suspicion has begun or ended. */
-export type GradeProgress =
-  { readonly check: ExplainedCheck } | { readonly suspicion: Suspicion | undefined };
-
 export interface AskedQuestion extends Question {
   /** The name of a question that can be played by hand. */
   readonly playedAs?: string;
@@ -68,7 +56,7 @@ export interface AskedQuestion extends Question {
 
 export interface GraderApi {
   /** A later call cancels this one, which then rejects. */
-  grade(job: GradeJob, report: (progress: GradeProgress) => void): Promise<Verdict>;
+  grade(job: GradeJob, report: (check: ExplainedCheck) => void): Promise<Verdict>;
   /** Starts and warms up the children for the next grading. It runs none of the learner's code. */
   prepare(): void;
   replay(job: Job & { readonly token: string }): Promise<Replay>;

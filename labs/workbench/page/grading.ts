@@ -9,7 +9,7 @@ import type { Verdict } from '../../harness/verdict/verdict.ts';
 import { messageOf } from '../../../reference/contracts/faults.ts';
 import type { PageContent } from '../../../reference/picture/drawing.ts';
 import { openGrader, type PageGrader } from '../grader/client.ts';
-import type { GradeProgress, Job, LabAssets, Suspicion } from '../grader/protocol.ts';
+import type { Job, LabAssets } from '../grader/protocol.ts';
 import type { LabEntry, Lesson } from '../data.ts';
 import { keepRun, lastRunOf, type LastRun } from '../work/last-run.ts';
 import { UNCHECKED } from '../work/learner.ts';
@@ -37,8 +37,6 @@ export interface Run {
   readonly pictures: Record<string, PageContent>;
   /** Whether the run is from an earlier visit. */
   readonly isReopened?: boolean;
-  /** The report that the code seems to be in an endless loop. It is set while that lasts, and stays after Stop. */
-  suspicion?: Suspicion | undefined;
   /** Why the run has ended without a verdict. */
   error?: string;
 }
@@ -101,16 +99,9 @@ const reopenedRunOf = ({ site, lab }: LabContext): Run | undefined => {
   return last && { ...runOf(last), isReopened: true };
 };
 
-/**
- * Returns the check to show in full. After an endless loop, the result of `first` comes late, so any failed check is
- * shown until then.
- */
-export const shownIn = ({ verdict, first, checks }: Run): string | undefined => {
-  if (verdict) return verdict.shown?.id;
-  return checks.has(first)
-    ? first
-    : [...checks.values()].find((check) => check.verdict === 'fail')?.id;
-};
+/** Returns the check to show in full. */
+export const shownIn = ({ verdict, first, checks }: Run): string | undefined =>
+  verdict ? verdict.shown?.id : checks.get(first)?.id;
 
 const startGrader = async (context: LabContext): Promise<PageGrader> => {
   const { site, lab } = context;
@@ -198,9 +189,8 @@ export const createGrading = (context: LabContext, onChange: () => void): Gradin
       const first = held ?? site.learner.progressOf(lab).red ?? lesson.checks[0]!.id;
       const { earlier } = site.learner.workOf(lab);
       const run: Run = (latest = { job: jobOf(context), first, checks: new Map(), pictures: {} });
-      const onProgress = (progress: GradeProgress): void => {
-        if ('check' in progress) run.checks.set(progress.check.id, progress.check);
-        else run.suspicion = progress.suspicion;
+      const onCheck = (check: ExplainedCheck): void => {
+        run.checks.set(check.id, check);
         onChange();
       };
       site.learner.noteProfile({ lab: lab.name });
@@ -212,12 +202,10 @@ export const createGrading = (context: LabContext, onChange: () => void): Gradin
         const verdict = await worker.call(
           'grade',
           { ...run.job, first, withProgress: true },
-          onProgress,
+          onCheck,
         );
         if (run !== latest) return undefined;
         run.verdict = verdict;
-        // A failed check shows its own output. Code that never finished loading has no check.
-        if (!verdict.problem) run.suspicion = undefined;
         const { passed = [] } = site.learner.progressOf(lab);
         run.newlyPassed = passedIn(verdict, lesson).filter((id) => !passed.includes(id));
         if (lesson.isWarmUp && !verdict.problem)

@@ -22,7 +22,7 @@ export interface Grading extends Pick<GradeOptions, 'withProgress' | 'showsOneFa
   readonly ownSeed: string;
   /** The student whose questions are asked, if one was named. */
   readonly student?: string;
-  /** Whether the code runs under the Node.js inspector, without time limits. */
+  /** Whether the code runs under the Node.js inspector, without limits on steps or time. */
   readonly debug: boolean;
   /** The only check to grade. Its result does not change the map. */
   readonly check?: string;
@@ -31,7 +31,7 @@ export interface Grading extends Pick<GradeOptions, 'withProgress' | 'showsOneFa
 }
 
 /** How a command follows one grading while it runs. */
-export type Watching = Pick<GradeOptions, 'first' | 'onCheck' | 'onLoop' | 'signal'>;
+export type Watching = Pick<GradeOptions, 'first' | 'onCheck' | 'signal'>;
 
 export interface Grader {
   grade(watching?: Watching): Promise<Result>;

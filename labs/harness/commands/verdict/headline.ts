@@ -3,10 +3,8 @@
  */
 import { hanging, type Paint } from '#labs/harness/context/layout.ts';
 import { allowanceText } from '../../grading/allowance.ts';
-import type { Loop } from '../../grading/loops.ts';
 import type { CheckResult, CheckVerdict } from '../../grading/result.ts';
 import { headlineOf } from '../../verdict/check.ts';
-import { whereLine } from './finding.ts';
 import { wideLines } from './room.ts';
 
 export const paintVerdict = (verdict: CheckVerdict, text: string, paint: Paint): string => {
@@ -35,20 +33,4 @@ export const firstLines = (check: CheckResult, paint: Paint): string[] => {
   return paintLead(hanging(lead, words, wideLines(1)), lead.length, (text) =>
     paintVerdict(verdict, text, paint),
   );
-};
-
-/**
- * Reports the first endless loop. It names no check, because that check may still pass with a stand-in: the reference's
- * version of a function.
- */
-export const loopLines = (
-  { reason, where }: Loop,
-  pathOf: (file: string) => string,
-  paint: Paint,
-): string[] => {
-  const subject = where?.symbol ? `${where.symbol}, or a loop that calls it,` : 'the code';
-  return [
-    ...hanging('', `${subject} ${reason}; grading goes on`).map((line) => paint.bad(line)),
-    ...(where ? [whereLine(where, pathOf)] : []),
-  ];
 };

@@ -10,7 +10,7 @@ import { UNTRIED } from '../../learner/remember.ts';
 import { knownOf } from '../next-step.ts';
 import { statusOf } from '../../learner/progress.ts';
 import { firstOpen, verdictOf } from '../../verdict/verdict.ts';
-import { firstLines, loopLines, paintVerdict } from '../verdict/headline.ts';
+import { firstLines, paintVerdict } from '../verdict/headline.ts';
 import { TYPE_ROWS, typeLines, type TypeFinding } from '../verdict/types.ts';
 import { commandPrompt } from './command.ts';
 import { keysFor, type Key, type Leaving, type Situation } from './keys.ts';
@@ -163,12 +163,6 @@ export const showLab = (terms: LabViewTerms): ((isFirst: boolean) => Report) => 
       first(check) {
         own.above.push(...firstLines(check, context.paint));
         graded = own;
-        screen.draw();
-      },
-      loop(loop) {
-        // The verdict replaces these lines.
-        const above = [...own.above, ...loopLines(loop, grading.subject.pathOf, context.paint)];
-        graded = { ...own, above };
         screen.draw();
       },
       verdict(result, notes) {

@@ -2,7 +2,7 @@
 import type { CommandContext } from '../../context/context.ts';
 import { shown } from '../../context/places.ts';
 import { linesOf, rowsBelow } from '../grade-lab.ts';
-import { firstLines, loopLines } from '../verdict/headline.ts';
+import { firstLines } from '../verdict/headline.ts';
 import { typeLines } from '../verdict/types.ts';
 import { gradeAtSaves, type Watched } from './regrading.ts';
 
@@ -22,7 +22,6 @@ export const watchPiped = (grading: Watched, context: CommandContext): Promise<v
     };
     return {
       first: (check) => say(...firstLines(check, paint)),
-      loop: (loop) => say(...loopLines(loop, pathOf, paint)),
       verdict: (result, notes) =>
         say(
           ...notes,

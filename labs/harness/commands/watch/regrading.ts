@@ -9,7 +9,6 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { CommandContext } from '../../context/context.ts';
 import type { FolderSubject } from '../../context/places.ts';
 import { watchFolder } from '../../context/saves.ts';
-import type { Loop } from '../../grading/loops.ts';
 import type { CheckResult, Result } from '../../grading/result.ts';
 import { restoreMissing } from '../../learner/restore.ts';
 import { gradeOnce, typeCheckOf } from '../grade-lab.ts';
@@ -36,15 +35,12 @@ export type Watched = Grading & { readonly subject: FolderSubject };
 export interface Report {
   /** Receives the result of the check that the last report showed in full. */
   first(check: CheckResult): void;
-  /** Receives the first endless loop, after which the verdict takes some seconds. */
-  loop(loop: Loop): void;
   verdict(result: Result, notes: readonly string[]): void;
   types(finding: TypeFinding): void;
 }
 
 /**
- * Grades at every save, until `ended` or an error. A save during a run ends that run without a verdict: after an
- * endless loop, the other checks would take many seconds.
+ * Grades at every save, until `ended` or an error. A save during a run ends that run without a verdict.
  *
  * @param openReport is called when a grading begins. `how` says how saves are noticed.
  */
@@ -70,11 +66,8 @@ export const gradeAtSaves = async (
     const onResult = (check: CheckResult): void => {
       if (!signal.aborted && !UNTRIED.includes(check.verdict)) report.first(check);
     };
-    const onLoop = (loop: Loop): void => {
-      if (!signal.aborted && grading.check === undefined) report.loop(loop);
-    };
     const first = red !== undefined && { first: { check: red, onResult } };
-    const result = await gradeOnce(grader, grading, noting, { signal, onLoop, ...first });
+    const result = await gradeOnce(grader, grading, noting, { signal, ...first });
     report.verdict(result, notes.splice(0));
     if (!result.problem) red = firstOpen(result.checks)?.id;
     grader.prepare();

@@ -7,21 +7,24 @@
  */
 import { createRandom } from '#reference/sim/random.ts';
 import { setMemoryMeter } from '../../checks/memory.ts';
+import { allowElements, budgetShare, COUNTER, startCount } from '../../checks/step-counter.ts';
 import { quietly } from '../../world/hearing.ts';
 import type { ChildHost } from '../host.ts';
 import type { NodeLayers } from '#contracts/layers.ts';
 import type { Adapter, Check, Checkpoint, Parts, Place } from '#checkpoint';
 import { checkOf } from '../known.ts';
+import { chargeBuiltIns } from './built-in-costs.ts';
 import { setTraps } from './built-ins.ts';
 import { createPrinter } from './printed.ts';
 import { closeRealm } from './realm.ts';
 import { partOf, withAssignments } from './stand-ins.ts';
-import { describeThrown } from './thrown.ts';
+import { describeThrown, withoutCounter } from './thrown.ts';
 import {
   IDEA,
   LIMITS,
   VERSUS,
   type IdeaInput,
+  type ChildExit,
   type LoadRequest,
   type ChildOutcome,
   type ObserveRequest,
@@ -53,14 +56,18 @@ const guard = (modules: Parts): Parts => {
   return Object.fromEntries(guarded) as Parts;
 };
 
-/** Returns a function that loads a new copy of the parts, by running the script again at each call. */
-const createLoader = (
-  host: ChildHost,
-  script: Script & { trusted: boolean },
-  standIns?: readonly unknown[],
-) => {
+type Loadable = Script & Pick<LoadRequest, 'trusted'>;
+
+/** Returns a function that runs the script again at each call, and returns its exports. */
+const compile = (host: ChildHost, script: Loadable, standIns?: readonly unknown[]) => {
   const evaluate = host.compile(script, script.trusted);
-  return (): Parts => guard(evaluate(standIns) as Parts);
+  return (): Parts => evaluate(standIns, script.isCounted ? COUNTER : undefined) as Parts;
+};
+
+/** Returns a function that loads a new copy of the parts. */
+const createLoader = (host: ChildHost, script: Loadable, standIns?: readonly unknown[]) => {
+  const evaluate = compile(host, script, standIns);
+  return (): Parts => guard(evaluate());
 };
 
 const createLoaderWith = (
@@ -69,14 +76,17 @@ const createLoaderWith = (
   places: readonly Place[],
   reference: Parts,
 ) => {
-  const modules = quietly(host.compile(request, request.trusted)) as Parts;
+  const modules = quietly(compile(host, request));
   const script = withAssignments(request.script, modules, places);
   const standIns = places.map((place) => reference[partOf(place)]![place.symbol]);
   return createLoader(host, { ...request, script }, standIns);
 };
 
 /** Returns the observer for the id in a request: a check, the comparison, or a `hasTheIdea` test. */
-const observerOf = (checkpoint: Checkpoint, id: string): Pick<Check, 'observe' | 'waits'> => {
+const observerOf = (
+  checkpoint: Checkpoint,
+  id: string,
+): Pick<Check, 'observe' | 'waits'> & Partial<Pick<Check, 'verb'>> => {
   if (id === VERSUS) return checkpoint.versus!;
   if (id !== IDEA) return checkOf(checkpoint, id)!;
   return {
@@ -124,6 +134,9 @@ const attemptLater = async (
     return thrownAsJson(host, thrown);
   }
 };
+
+/** An answer may be the result of a search, whose loops are as long as the steps of the budget allow. */
+const allowSearch = (): void => allowElements(Infinity);
 
 /** One unit of work for a request: observing one input, or loading the parts. */
 interface Job {
@@ -175,13 +188,29 @@ export const serve = (
   let loadOthers: { readonly [lab: string]: () => Parts } = {};
   let queue: Job[] = [];
   let working = false;
-  /** This outcome replaces that of `observe`: an uncaught error, a trap, or a measurement that is not possible. */
+  /** This outcome replaces that of `observe`: an uncaught error, a trap, an overrun or an impossible measurement. */
   let stray: string | undefined;
-  const printer = createPrinter(() => limits.printedCharactersMax, host.onPrinted);
+  const printer = createPrinter(() => limits.printedCharactersMax);
 
   const onUncaught = (thrown: unknown) => {
     stray ??= thrownAsJson(host, thrown);
   };
+
+  const onUnmeasured = (what: 'memory' | 'steps'): void => {
+    stray ??= JSON.stringify({ kind: 'unmeasured', what } satisfies ChildOutcome);
+  };
+
+  const startCountOf = ({ batch }: Job): void =>
+    startCount(checkpoint.budget ?? { iterations: Infinity, steps: Infinity }, {
+      isCounted: loaded?.isCounted === true,
+      onUncounted: () => onUnmeasured('steps'),
+      onOverrun({ message: reason, stack: thrownAt = '' }) {
+        // The other inputs of the request would probably reach the same loop.
+        queue = queue.filter((job) => job.batch !== batch);
+        const stack = host.toV8Stack(thrownAt);
+        stray = JSON.stringify({ kind: 'died', how: 'steps', reason, stack } satisfies ChildExit);
+      },
+    });
 
   /** Runs one job per turn of the event loop, so that the job's pending promise callbacks run before the reply. */
   const work = () => {
@@ -189,12 +218,13 @@ export const serve = (
     working = job !== undefined;
     if (!job) return;
     stray = undefined;
-    const usedBeforeMs = host.usedMs();
+    startCountOf(job);
     const answer = (outcome: string): void =>
       host.nextTurn(() => {
-        const spentMs = host.usedMs() - usedBeforeMs;
-        const tail = JSON.stringify({ batch: job.batch, spentMs, ...printer.take() }).slice(1);
-        host.send(`${(stray ?? outcome).slice(0, -1)},${tail}`);
+        const more = { batch: job.batch, budgetShare: budgetShare(), ...printer.take() };
+        host.send(
+          withoutCounter(`${(stray ?? outcome).slice(0, -1)},${JSON.stringify(more).slice(1)}`),
+        );
         work();
       });
     if (job.waits) void attemptLater(host, job.act, limits.observationMB).then(answer);
@@ -224,6 +254,7 @@ export const serve = (
       batch,
       waits: check.waits === true,
       act() {
+        if ((check.verb ?? 'implement') !== 'implement') allowSearch();
         copy ??= createLoaderWith(host, loaded!, standIns, checkpoint.reference);
         // The parts are loaded again for each request, so that no state leaks from one check to another.
         return check.observe((parts ??= copy()), input, (layers ??= layersOf(others)), copy);
@@ -251,8 +282,13 @@ export const serve = (
       createLoader(host, { ...script, trusted: false }),
     ]);
     loadOthers = Object.fromEntries(besides) as typeof loadOthers;
-    // The answers are loaded lazily. This access runs them, and so shows whether they load.
-    enqueue([{ batch: 0, act: () => void Reflect.has(load!()['answers'] ?? {}, '') }]);
+    const act = (): void => {
+      const parts = load!();
+      allowSearch();
+      // The answers are loaded lazily. This access runs them, and so shows whether they load.
+      Reflect.has(parts['answers'] ?? {}, '');
+    };
+    enqueue([{ batch: 0, act }]);
   };
 
   const receive = (json: string): void => {
@@ -263,9 +299,8 @@ export const serve = (
     else endRehearsal();
   };
 
-  setMemoryMeter(host.memoryMeter, () => {
-    stray ??= JSON.stringify({ kind: 'unmeasured' } satisfies ChildOutcome);
-  });
+  setMemoryMeter(host.memoryMeter, () => onUnmeasured('memory'));
+  if (checkpoint.budget && !host.isDebugged) chargeBuiltIns();
   setTraps(host.traps, host.toV8Stack, onUncaught);
   closeRealm(printer.console);
   host.send('{"kind":"ready"}');

@@ -17,11 +17,7 @@ const PRINTS = 'debug dir error info log table trace warn'.split(' ');
 const SILENT = `clear count countReset dirxml group groupCollapsed groupEnd profile profileEnd time
   timeEnd timeLog timeStamp`.split(/\s+/);
 
-/** @param onKept Receives each piece of output within the limit, at once. */
-export const createPrinter = (
-  charactersMax: () => number,
-  onKept?: (text: string) => void,
-): Printer => {
+export const createPrinter = (charactersMax: () => number): Printer => {
   let kept = '';
   let cut = 0;
   /** The most recent output of nodes, in whole lines, because the line just before a failure is the most useful. */
@@ -34,7 +30,6 @@ export const createPrinter = (
     const line = `${textOf(values)}\n`;
     const room = Math.max(0, charactersMax() - kept.length);
     kept += line.slice(0, room);
-    if (room > 0) onKept?.(line.slice(0, room));
     cut += Math.max(0, line.length - room);
   };
   const methods = [

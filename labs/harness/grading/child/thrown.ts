@@ -3,7 +3,7 @@
  * or an error whose `stack` getter throws.
  */
 import { Unfinished } from '#checkpoint';
-import type { ChildOutcome } from '../wire.ts';
+import { type ChildOutcome, COUNTER_NAME } from '../wire.ts';
 
 type ThrownOutcome = Extract<ChildOutcome, { readonly kind: 'threw' | 'unfinished' }>;
 
@@ -56,3 +56,12 @@ export const describeThrown = (thrown: unknown): ThrownOutcome => {
     return { kind: 'threw', name: '', message, stack: '' };
   }
 };
+
+const COUNTER_CALL = new RegExp(`${RegExp.escape(COUNTER_NAME)}_*\\.\\w+\\(\\.\\.\\.\\)`, 'g');
+
+/**
+ * Removes the step counter from the engine's messages in a text. For `[...list].sum()`, V8 would name the inserted call
+ * that charges for the copy.
+ */
+export const withoutCounter = (text: string): string =>
+  text.includes(COUNTER_NAME) ? text.replaceAll(COUNTER_CALL, '(intermediate value)') : text;

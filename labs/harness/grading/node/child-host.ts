@@ -17,7 +17,7 @@ import { nodeMeter } from '../../checks/memory.ts';
 import type { BuiltIn } from '../child/built-ins.ts';
 import { type ChildServer, serve } from '../child/child.ts';
 import type { ChildHost } from '../host.ts';
-import { TRAPS, USAGE_REPORTS } from '../wire.ts';
+import { DEBUGGED, TRAPS, USAGE_REPORTS } from '../wire.ts';
 import { startUsageReports } from './usage-reports.ts';
 
 const MESSAGE_DESCRIPTOR = 3;
@@ -39,20 +39,17 @@ const createHost = (nonce: string): ChildHost => ({
   compile({ script, filename }, isTrusted) {
     let compiled: vm.Script | undefined;
     const require = isTrusted ? createRequire(process.argv[1]!) : undefined;
-    return (standIns) => {
+    return (...given) => {
       // The engine can refuse what the bundler accepts, such as a wrong regular expression. The caller reports that.
       compiled ??= new vm.Script(script, { filename });
-      return (compiled.runInThisContext() as (...given: unknown[]) => unknown)(require, standIns);
+      return (compiled.runInThisContext() as (...all: unknown[]) => unknown)(require, ...given);
     };
   },
   nextTurn: (act) => void setImmediate(act),
-  usedMs() {
-    const { user, system } = process.cpuUsage();
-    return (user + system) / 1_000;
-  },
   toV8Stack: (stack) => stack,
   memoryMeter: nodeMeter,
   traps: JSON.parse(process.env[TRAPS] ?? '[]') as readonly BuiltIn[],
+  isDebugged: DEBUGGED in process.env,
 });
 
 /** Serves the checkpoint until the grader closes standard input. */

@@ -8,7 +8,14 @@ import type { Readable } from 'node:stream';
 import { Fault } from '#contracts/faults.ts';
 import { ROOT } from '#start/built.mjs';
 import type { Child, ChildOptions } from '../host.ts';
-import { type ChildExit, type ChildMessage, timeoutText, TRAPS, USAGE_REPORTS } from '../wire.ts';
+import {
+  type ChildExit,
+  type ChildMessage,
+  DEBUGGED,
+  timeoutText,
+  TRAPS,
+  USAGE_REPORTS,
+} from '../wire.ts';
 import { editorVariables } from './editor-debugger.ts';
 import { commandIn, ENVIRONMENT } from './sandbox.ts';
 import { hasProc, LOOK_MS, usageFromProc, usageFromReports } from './usage.ts';
@@ -37,6 +44,8 @@ const ENDED_BY_SYSTEM =
 const INTERRUPT_MS = 1_000;
 const STACK_CHARACTERS_MAX = 20_000;
 
+type Death = Exclude<ChildExit['how'], 'steps'>;
+
 const start = ({ kit, others, limits, debug, sandbox, traps }: ChildOptions): ChildProcess => {
   const isReporting = !debug && !hasProc();
   const editor = debug ? editorVariables() : undefined;
@@ -55,6 +64,7 @@ const start = ({ kit, others, limits, debug, sandbox, traps }: ChildOptions): Ch
     env: {
       ...ENVIRONMENT,
       ...editor,
+      ...(debug && { [DEBUGGED]: '1' }),
       // Node.js uses a compile cache only if it may also write to it, which a student's code must not.
       ...(!sandbox && { NODE_COMPILE_CACHE: process.env['NODE_COMPILE_CACHE'] }),
       ...(traps && { [TRAPS]: JSON.stringify(traps) }),
@@ -66,7 +76,7 @@ const start = ({ kit, others, limits, debug, sandbox, traps }: ChildOptions): Ch
 
 export const startChild = (options: ChildOptions): Child => {
   const { limits, debug } = options;
-  const DIED: { readonly [how in ChildExit['how']]: (limitMs: number) => string } = {
+  const DIED: { readonly [how in Death]: (limitMs: number) => string } = {
     time: timeoutText,
     memory: () => `used more than ${limits.memoryMB} MB`,
     ended: () => 'ended the process',
@@ -77,14 +87,14 @@ export const startChild = (options: ChildOptions): Child => {
   const reports = child.stdio[USAGE_REPORTS.descriptor] as Readable | null;
   const usage = reports ? usageFromReports(reports) : usageFromProc(child.pid ?? 0);
   const lines: ChildMessage[] = [];
-  let died: ChildExit['how'] | undefined;
+  let died: Death | undefined;
   /** The reason why the computer could not start the child, or keep it running. */
   let trouble: Error | undefined;
   let usedMB = 0;
   let gone = false;
   let wake = () => {};
 
-  const end = (how?: ChildExit['how']) => {
+  const end = (how?: Death) => {
     died ??= how;
     child.kill('SIGKILL');
   };
@@ -152,12 +162,12 @@ export const startChild = (options: ChildOptions): Child => {
   writeLine(nonce);
 
   /** Resolves when a message is available or the child has exited. Ends the child if it exceeds the time limit. */
-  const arrival = (limitMs: () => number) =>
+  const arrival = (limitMs: number) =>
     new Promise<void>((resolve) => {
       const spentMs = usage.startStopwatch();
       let arrived = false;
       const look = setInterval(() => {
-        if (debug || spentMs() < limitMs()) return;
+        if (debug || spentMs() < limitMs) return;
         // Messages that arrived while this process was busy are read first.
         setImmediate(() => {
           if (!arrived) interrupt();
@@ -174,17 +184,14 @@ export const startChild = (options: ChildOptions): Child => {
 
   return {
     send: (request) => writeLine(JSON.stringify(request)),
-    async next({ limitMs, isLate }) {
+    async next(limitMs) {
       if (lines.length === 0) await arrival(limitMs);
       const line = lines.shift();
       if (lines.length === 0) answers.resume();
-      const isOver = line && 'spentMs' in line && !debug && (await isLate(line.spentMs));
-      if (line && !isOver) return line;
-      if (!line && trouble) throw trouble;
-      const how = line ? 'time' : died!;
-      // The reason names the limit, which earlier checks may still change.
-      if (how === 'time') await isLate(Number.POSITIVE_INFINITY);
-      return { kind: 'died', how, reason: DIED[how](limitMs()), ...(how === 'time' && { stack }) };
+      if (line) return line;
+      if (trouble) throw trouble;
+      const how = died!;
+      return { kind: 'died', how, reason: DIED[how](limitMs), ...(how === 'time' && { stack }) };
     },
     end() {
       endNow();

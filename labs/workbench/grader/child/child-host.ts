@@ -7,7 +7,7 @@ import type { ChildHost } from '../../../harness/grading/host.ts';
 import { scriptUrl } from '../script-url.ts';
 import { keepStubFrames, toV8Stack, withFilenames } from './stack.ts';
 
-type BundleFunction = (require: undefined, standIns?: readonly unknown[]) => unknown;
+type BundleFunction = (require: undefined, ...given: unknown[]) => unknown;
 
 /** A script has no result, so it passes its value to this global. `closeRealm` keeps names that begin with `__`. */
 const DELIVER = '__deliverBundle';
@@ -46,15 +46,14 @@ export const createChildHost = (port: MessagePort, traps: readonly BuiltIn[]): C
   return {
     // An observation can hold a stack trace too, such as that of a node which has thrown.
     send: (json) => port.postMessage(withFilenames(json, filenames), []),
-    onPrinted: (printed) => port.postMessage({ printed }, []),
     compile({ script, filename }) {
       let run: BundleFunction | undefined;
-      return (standIns) => (run ??= evaluate(script, filename))(undefined, standIns);
+      return (...given) => (run ??= evaluate(script, filename))(undefined, ...given);
     },
     nextTurn: createNextTurn(),
-    usedMs: performance.now.bind(performance),
     toV8Stack: (stack) => toV8Stack(stack, filenames),
     memoryMeter: undefined,
     traps,
+    isDebugged: false,
   };
 };

@@ -11,7 +11,7 @@ const GUARD_FRAMES = /^(?:(?:Forbidden|refuse\d*)@.*\n)+/;
  * such calls out of the tail position. Values and line numbers stay the same.
  */
 export const keepStubFrames = (bundle: string): string =>
-  bundle.replaceAll(/(return|=>) (todo\d*\("[\d.]+"\))/g, '$1 [$2][0]');
+  bundle.replaceAll(/(return|=>|\.call\(\),) (todo\d*\("[\d.]+"\))/g, '$1 [$2][0]');
 
 /** @param filenames The name of each bundle, by the URL from which it was loaded. */
 export const withFilenames = (text: string, filenames: ReadonlyMap<string, string>): string =>

@@ -3,15 +3,12 @@
  * bundling is much faster.
  */
 import { createGraderOn, type Grader } from '../../../harness/grading/grader.ts';
-import type { GraderHost } from '../../../harness/grading/host.ts';
 import type { CheckResult } from '../../../harness/grading/result.ts';
 import type { Target } from '../../../harness/grading/target.ts';
 import { explainCheck } from '../../../harness/verdict/check.ts';
 import { verdictOf } from '../../../harness/verdict/verdict.ts';
 import type { GraderApi, Texts } from '../protocol.ts';
 import type { MemoryHost } from './host.ts';
-import { startChild } from './start-child.ts';
-import { watchForLoops, type WatchInput } from './suspicions.ts';
 
 export const createRegrading = (
   host: MemoryHost,
@@ -21,15 +18,6 @@ export const createRegrading = (
   let kept: { readonly names: string; readonly grader: Grader } | undefined;
   let queue: Promise<unknown> = Promise.resolve();
   let latest = new AbortController();
-  /**
-   * The loop watcher of the current grading. A child worker starts before its grading does, so this variable is read
-   * again for each input.
-   */
-  let watchInput: WatchInput;
-  const watchedHost: GraderHost = {
-    ...host,
-    startChild: (options) => startChild(options, (describe) => watchInput(describe)),
-  };
 
   /**
    * Returns the kept grader, or a new one if the list of the lab's files has changed, because a grader bundles only the
@@ -40,7 +28,7 @@ export const createRegrading = (
     const names = lab.files.filter((name) => name in files).join();
     if (kept?.names !== names) {
       await kept?.grader.close();
-      kept = { names, grader: createGraderOn(watchedHost, target) };
+      kept = { names, grader: createGraderOn(host, target) };
     }
     return kept.grader;
   };
@@ -49,11 +37,10 @@ export const createRegrading = (
     async grade({ files, first, ...options }, report) {
       latest.abort();
       const { signal } = (latest = new AbortController());
-      const onCheck = (check: CheckResult): void => report({ check: explainCheck(check, lab) });
+      const onCheck = (check: CheckResult): void => report(explainCheck(check, lab));
       const early = first !== undefined && { first: { check: first, onResult: onCheck } };
       const graded = queue.then(async () => {
         signal.throwIfAborted();
-        watchInput = watchForLoops((suspicion) => report({ suspicion }));
         return (await graderFor(files)).grade({ ...options, ...early, onCheck, signal });
       });
       queue = graded.catch(() => {});

@@ -3,44 +3,32 @@
  * is over.
  */
 import type { Child, ChildOptions } from '../../../harness/grading/host.ts';
-import {
-  type ChildExit,
-  type ChildMessage,
-  type ChildRequest,
-  type ConsoleOutput,
-  timeoutText,
-} from '../../../harness/grading/wire.ts';
-import { measureSlowdown, startScaledTimer } from './scaled-timer.ts';
-import type { WatchInput } from './suspicions.ts';
+import { type ChildExit, type ChildMessage, timeoutText } from '../../../harness/grading/wire.ts';
 
-/** @param watchInput Is called for each wait in which the learner's code runs. */
-export const startChild = ({ kit, traps = [] }: ChildOptions, watchInput?: WatchInput): Child => {
+/** A browser gets more time, because hashes and signatures are JavaScript here, and native code in Node.js. */
+const BROWSER_FACTOR = 2;
+
+/** The wait is a count of ticks, so that the time in which a tab is frozen does not count. */
+const TICK_MS = 100;
+
+export const startChild = ({ kit, traps = [] }: ChildOptions): Child => {
   const worker = new Worker(kit);
   // The code under test could listen to the worker's own messages, but it cannot reach this channel.
   const { port1: port, port2 } = new MessageChannel();
   worker.postMessage(traps, [port2]);
 
   const messages: ChildMessage[] = [];
-  /** What the code has printed since the last message. */
-  let printed = '';
-  let request: ChildRequest | undefined;
-  /** Whether the child has begun to run the learner's code for that request. */
-  let hasBegun = false;
-  let exit: (ChildExit & ConsoleOutput) | undefined;
+  let exit: ChildExit | undefined;
   let wake = (): void => {};
   const end = (how: ChildExit['how'], reason: string): void => {
-    exit ??= { kind: 'died', how, reason, ...(printed !== '' && { printed }) };
+    exit ??= { kind: 'died', how, reason };
     worker.terminate();
     port.close();
     wake();
   };
 
-  port.addEventListener('message', ({ data }: MessageEvent<string | Required<ConsoleOutput>>) => {
-    if (typeof data !== 'string') return void (printed += data.printed);
-    const message = JSON.parse(data) as ChildMessage;
-    printed = '';
-    hasBegun ||= message.kind === 'begun';
-    messages.push(message);
+  port.addEventListener('message', ({ data }: MessageEvent<string>) => {
+    messages.push(JSON.parse(data) as ChildMessage);
     wake();
   });
   port.start();
@@ -49,24 +37,20 @@ export const startChild = ({ kit, traps = [] }: ChildOptions, watchInput?: Watch
     end('ended', `ended the worker: ${event.message}`);
   });
 
-  const waitForMessage = async (limitMs: () => number): Promise<void> => {
-    const check = request && 'check' in request ? request.check : undefined;
-    const stopWatching = hasBegun ? watchInput?.(() => ({ check, printed })) : undefined;
-    const stopTimer = startScaledTimer(limitMs, measureSlowdown, (waitedMs) =>
-      end('time', timeoutText(waitedMs)),
-    );
+  const waitForMessage = async (limitMs: number): Promise<void> => {
+    let waitedMs = 0;
+    const timer = setInterval(() => {
+      waitedMs += TICK_MS;
+      if (waitedMs >= limitMs) end('time', timeoutText(limitMs));
+    }, TICK_MS);
     await new Promise<void>((resolve) => (wake = resolve));
-    stopTimer();
-    stopWatching?.(exit?.how === 'time');
+    clearInterval(timer);
   };
 
   return {
-    send(next) {
-      [request, hasBegun] = [next, 'script' in next];
-      port.postMessage(JSON.stringify(next), []);
-    },
-    async next({ limitMs }) {
-      if (messages.length === 0 && !exit) await waitForMessage(limitMs);
+    send: (request) => port.postMessage(JSON.stringify(request), []),
+    async next(limitMs) {
+      if (messages.length === 0 && !exit) await waitForMessage(BROWSER_FACTOR * limitMs);
       return messages.shift() ?? exit!;
     },
     end: () => end('ended', 'ended the worker'),

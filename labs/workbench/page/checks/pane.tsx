@@ -16,7 +16,6 @@ import { newsOf, Passed } from './passed.tsx';
 import { hasPicture, Picture } from './picture.tsx';
 import { FirstTypeError, Remarks } from './remarks.tsx';
 import { oldnessOf, Status } from './status.tsx';
-import { SuspectedLoop } from './suspicion.tsx';
 
 /** Each verdict has a symbol, so that colour is not its only mark. */
 const SIGNS: { readonly [Name in CheckVerdict]: string } = {
@@ -33,9 +32,7 @@ const SIGNS: { readonly [Name in CheckVerdict]: string } = {
  * unless the warm-up keeps a passed check in view.
  */
 const spokenOf = (bench: BenchContext): string => {
-  const { verdict, suspicion } = bench.grading.run ?? {};
-  if (suspicion) return ' Your code may be in an endless loop.';
-  const { shown, problem } = verdict ?? {};
+  const { shown, problem } = bench.grading.run?.verdict ?? {};
   const wrong =
     shown && !bench.grading.held
       ? `${shown.id} ${shown.label}: ${shown.headline}`
@@ -103,9 +100,7 @@ export const ChecksPane = ({ bench }: BenchProps): JSX.Element => {
                 Read the step
               </button>
             )}
-            {grading.isRunning && !run?.suspicion && (
-              <button onClick={() => grading.stop()}>Stop</button>
-            )}
+            {grading.isRunning && <button onClick={() => grading.stop()}>Stop</button>}
           </div>
           <div class="chips" role="toolbar" aria-label="All checks" onKeyDown={chooseByArrow}>
             {entries.map(({ id, law }) => {
@@ -128,7 +123,6 @@ export const ChecksPane = ({ bench }: BenchProps): JSX.Element => {
               );
             })}
           </div>
-          {run?.suspicion && <SuspectedLoop bench={bench} suspicion={run.suspicion} />}
           {!openedWithRun && <Loading bench={bench} />}
           {problem && (
             <div class="detail">
