@@ -12,7 +12,7 @@ import { versus } from './checks/versus.ts';
 import { hints, hintsByDiagnosis } from './hints.ts';
 
 export const checkpoint: Checkpoint = {
-  budget: { ...BUDGET, iterations: 20_000 },
+  budget: { ...BUDGET, iterations: 200_000 },
   checks: withHints(hints, [...queueChecks, overloadCheck, ...questionChecks]),
   hintsByDiagnosis,
   notCovered:

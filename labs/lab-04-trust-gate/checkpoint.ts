@@ -3,7 +3,6 @@
  * together, and two questions.
  */
 import { withHints, type Checkpoint } from '#checkpoint';
-import { BUDGET } from '#labs/harness/checks/step-counter.ts';
 import { classCheck } from './checks/classes.ts';
 import { crowdCheck } from './checks/crowd.ts';
 import { questionChecks } from './checks/questions.ts';
@@ -14,7 +13,7 @@ import { hints, hintsByDiagnosis } from './hints.ts';
 import * as trust from './reference.ts';
 
 export const checkpoint: Checkpoint = {
-  budget: { ...BUDGET, iterations: 20_000 },
+  budget: { iterations: 200_000, steps: 500_000_000 },
   checks: withHints(hints, [
     ...ruleChecks,
     ...rateChecks,

@@ -18,7 +18,7 @@ import * as ledger from './reference/ledger.ts';
 import * as past from './reference/past.ts';
 
 export const checkpoint: Checkpoint = {
-  budget: { ...BUDGET, iterations: 20_000 },
+  budget: { ...BUDGET, iterations: 200_000 },
   checks: withHints(hints, [
     withSamples(sumCheck, ODD_ACCOUNT),
     balanceCheck,

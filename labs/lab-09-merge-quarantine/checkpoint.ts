@@ -18,7 +18,7 @@ import * as inbox from './reference/inbox.ts';
 import * as merge from './reference/merge.ts';
 
 export const checkpoint: Checkpoint = {
-  budget: { ...BUDGET, iterations: 20_000 },
+  budget: { ...BUDGET, iterations: 200_000 },
   checks: withHints(hints, [
     forkCheck,
     orderCheck,

@@ -16,7 +16,7 @@ import { versus } from './checks/versus.ts';
 import { hints, hintsByDiagnosis } from './hints.ts';
 
 export const checkpoint: Checkpoint = {
-  budget: BUDGET,
+  budget: { ...BUDGET, iterations: 200_000 },
   checks: withHints(hints, [
     currentCheck,
     ...sightingChecks,

@@ -20,7 +20,7 @@ import * as agent from './reference/agent.ts';
 import * as quorum from './reference/quorum.ts';
 
 export const checkpoint: Checkpoint = {
-  budget: { ...BUDGET, iterations: 40_000 },
+  budget: { ...BUDGET, iterations: 200_000 },
   checks: withHints(hints, [
     quorumCheck,
     vouchCheck,

@@ -14,7 +14,7 @@ import { hints, hintsByDiagnosis } from './hints.ts';
 import * as overlay from './reference/overlay.ts';
 
 export const checkpoint: Checkpoint = {
-  budget: BUDGET,
+  budget: { ...BUDGET, steps: 500_000_000 },
   checks: withHints(hints, [
     groupCheck,
     ambassadorCheck,

@@ -22,17 +22,24 @@ export const INPUT_FACTOR = 2;
 /** No list has more items. An infinite charge would make every later difference NaN. */
 const ITEMS_MAX = 2 ** 32;
 
-/** A loop is not compared with the budget before it has used this many steps, which keeps short loops fast. */
-const UNWATCHED_STEPS = LOOP_STEPS_MIN / 100;
+/** A loop's share of the budget is recorded only when it has grown by this much, which keeps an iteration fast. */
+const SHARE_PRECISION = 0.01;
 
-let steps = 0;
+/** The numbers that each step reads. The engine is faster with fields than with the variables of a module. */
+const count = {
+  steps: 0,
+  /** The items, converted to whole steps. */
+  itemSteps: 0,
+  /** The limit on the steps of the input. It is 0 after an overrun. */
+  inputStepsMax: Infinity,
+};
 let items = 0;
-/** The items, converted to whole steps. */
-let itemSteps = 0;
 let iterationsMax = Infinity;
 let stepsMax = Infinity;
 /** The largest share of the budget that a loop has used. */
 let loopShare = 0;
+/** The three limits of a loop, scaled down to the next share that is recorded. */
+const alarm = { iterations: Infinity, stepsMin: Infinity, steps: Infinity };
 /** The steps at the latest `yield` or `await`. */
 let stepsAtPause = 0;
 let overrun: Error | undefined;
@@ -49,10 +56,11 @@ export interface CountListener {
 }
 
 /** Stops the code. Every later step throws too, so that no `catch` can keep a loop alive. */
-const stop = (caller: (...given: never[]) => unknown, words: string, count: number): never => {
+const stop = (caller: (...given: never[]) => unknown, words: string, steps: number): never => {
   if (!overrun) {
-    overrun = new Error(`${words} after ${count.toLocaleString('en').replaceAll(',', ' ')} steps`);
+    overrun = new Error(`${words} after ${steps.toLocaleString('en').replaceAll(',', ' ')} steps`);
     Error.captureStackTrace(overrun, caller);
+    count.inputStepsMax = 0;
     listener?.onOverrun(overrun);
   }
   throw overrun;
@@ -62,30 +70,43 @@ const STILL_WORKING = 'was still working';
 const NOT_ENDED = 'is a loop that has not ended';
 
 /** Returns the steps so far, with those of the built-ins. */
-const used = (): number => steps + itemSteps;
+const used = (): number => count.steps + count.itemSteps;
 
 const call = (): void => {
-  if (++steps > INPUT_FACTOR * stepsMax || overrun)
+  if (++count.steps > count.inputStepsMax)
     stop(call, STILL_WORKING, INPUT_FACTOR * stepsMax);
+};
+
+const setAlarm = (): void => {
+  const share = Math.min(1, loopShare + SHARE_PRECISION);
+  alarm.iterations = share * iterationsMax;
+  alarm.stepsMin = share * LOOP_STEPS_MIN;
+  alarm.steps = share * stepsMax;
+};
+
+/** Records a loop's share of the budget, and stops the loop if that is above 1. */
+const inspectLoop = (loopSteps: number, iterations: number): void => {
+  const endlessShare = Math.min(iterations / iterationsMax, loopSteps / LOOP_STEPS_MIN);
+  loopShare = Math.max(loopShare, endlessShare, loopSteps / stepsMax);
+  if (endlessShare > 1) stop(iterate, NOT_ENDED, Math.max(LOOP_STEPS_MIN, iterationsMax));
+  if (loopSteps > stepsMax) stop(iterate, NOT_ENDED, stepsMax);
+  setAlarm();
 };
 
 /** Counts an iteration. A loop pays for all work since it was entered, including the functions that it calls. */
 const iterate = (usedAtEntry: number, iterations: number): void => {
-  if (++steps > INPUT_FACTOR * stepsMax || overrun)
+  if (++count.steps > count.inputStepsMax)
     stop(iterate, STILL_WORKING, INPUT_FACTOR * stepsMax);
-  const own = used() - usedAtEntry;
-  if (own < UNWATCHED_STEPS) return;
-  const endlessShare = Math.min(iterations / iterationsMax, own / LOOP_STEPS_MIN);
-  loopShare = Math.max(loopShare, endlessShare, own / stepsMax);
-  if (endlessShare > 1) stop(iterate, NOT_ENDED, Math.max(LOOP_STEPS_MIN, iterationsMax));
-  if (own > stepsMax) stop(iterate, NOT_ENDED, stepsMax);
+  const loopSteps = used() - usedAtEntry;
+  if (loopSteps > alarm.steps || (iterations > alarm.iterations && loopSteps > alarm.stepsMin))
+    inspectLoop(loopSteps, iterations);
 };
 
 /** Adds items. It ignores NaN and negative counts, so that no code can get steps back. */
-export const charge = (count: number): void => {
-  if (!(count > 0)) return;
-  items += Math.min(count, ITEMS_MAX);
-  itemSteps = Math.floor(items / ITEMS_PER_STEP);
+export const charge = (more: number): void => {
+  if (!(more > 0)) return;
+  items += Math.min(more, ITEMS_MAX);
+  count.itemSteps = Math.floor(items / ITEMS_PER_STEP);
 };
 
 /** Returns the number of elements, characters or bytes in a value, or 0 if the value is no collection. */
@@ -105,9 +126,9 @@ export const COUNTER = {
     return collection;
   },
   copiedFields<Value extends object>(object: Value): Value {
-    let count = 0;
-    for (const _ in object) count++;
-    charge(count);
+    let fields = 0;
+    for (const _ in object) fields++;
+    charge(fields);
     return object;
   },
   /** Takes the first argument of an array's constructor. A view of an ArrayBuffer costs nothing. */
@@ -117,36 +138,39 @@ export const COUNTER = {
     return source;
   },
   pause<Value>(value: Value): Value {
-    stepsAtPause = steps;
+    stepsAtPause = count.steps;
     return value;
   },
   /**
    * Returns the new `usedAtEntry` of a loop after a `yield` or `await`. If other code has run meanwhile, the loop begins
    * again, because a generator may serve a whole run with `while (true)`.
    */
-  resume: (usedAtEntry: number): number => (steps === stepsAtPause ? usedAtEntry : used()),
+  resume: (usedAtEntry: number): number => (count.steps === stepsAtPause ? usedAtEntry : used()),
 };
 
 export type Counter = typeof COUNTER;
 
 /** Starts the count for one input. */
 export const startCount = (budget: Budget, next: CountListener): void => {
-  steps = items = itemSteps = loopShare = 0;
+  count.steps = count.itemSteps = items = loopShare = 0;
   stepsAtPause = -1;
   ({ iterations: iterationsMax, steps: stepsMax } = budget);
+  count.inputStepsMax = INPUT_FACTOR * stepsMax;
+  setAlarm();
   overrun = undefined;
   listener = next;
 };
 
 /** Returns the largest share of its budget that the current input has used. The code is stopped above 1. */
-export const budgetShare = (): number => Math.max(loopShare, steps / (INPUT_FACTOR * stepsMax));
+export const budgetShare = (): number => Math.max(loopShare, count.steps / (INPUT_FACTOR * stepsMax));
 
 /** A loop may visit each element of its input a few times, and the matrix demands a margin beyond that. */
 export const ITERATIONS_PER_ELEMENT = 20;
 
 /** Raises the iterations of the budget for the current input. Call it in `observe`, before the code gets a long list. */
-export const allowElements = (count: number): void => {
-  iterationsMax = Math.max(iterationsMax, ITERATIONS_PER_ELEMENT * count);
+export const allowElements = (elements: number): void => {
+  iterationsMax = Math.max(iterationsMax, ITERATIONS_PER_ELEMENT * elements);
+  setAlarm();
 };
 
 /** Whether `observe` can call `operationsOf`. */
@@ -158,9 +182,9 @@ export const canCountSteps = (): boolean => listener?.isCounted === true;
  */
 export const operationsOf = (act: () => void): number => {
   if (!canCountSteps()) listener?.onUncounted();
-  const before = steps + items;
+  const before = count.steps + items;
   act();
-  return steps + items - before;
+  return count.steps + items - before;
 };
 
 /** The operations for each element of a short input, and of one that is `SIZE_FACTOR` times as long. */

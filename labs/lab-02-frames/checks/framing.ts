@@ -10,6 +10,7 @@ import {
   type ByteForm,
 } from '#labs/harness/checks/awkward.ts';
 import { quietly } from '#labs/harness/checks/quietly.ts';
+import { allowElements } from '#labs/harness/checks/step-counter.ts';
 import { valueText } from '#labs/harness/world/value-text.ts';
 import { hexOf } from './feeding.ts';
 import { LENGTH_BYTES, thousands } from './streams.ts';
@@ -181,6 +182,7 @@ export const framingCheck: Check = check<Body, Framed>({
   ],
   observe(parts, { bytes, form, laterCalls = 0, isRefilled }): Framed {
     const body = bodyOf(bytes);
+    allowElements(bytes);
     const frame = parts['frames']!['frame'] as (body: Uint8Array) => unknown;
     const framed = handOver(body, form, (array) => {
       if (isRefilled) {
