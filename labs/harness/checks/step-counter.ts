@@ -16,6 +16,9 @@ export const LOOP_STEPS_MIN = 1_000_000;
 /** A built-in handles about this many items in the time of one step. */
 export const ITEMS_PER_STEP = 16;
 
+/** The cost of printing a line, of catching an error, and of `structuredClone`. Each takes some microseconds. */
+export const SLOW_CALL_STEPS = 200;
+
 /** An input gets more steps than one loop, so that an endless loop is stopped before a short one inside it. */
 export const INPUT_FACTOR = 2;
 
@@ -28,8 +31,8 @@ const SHARE_PRECISION = 0.01;
 /** The numbers that each step reads. The engine is faster with fields than with the variables of a module. */
 const count = {
   steps: 0,
-  /** The items, converted to whole steps. */
-  itemSteps: 0,
+  /** What the built-ins cost, in steps. */
+  builtInSteps: 0,
   /** The limit on the steps of the input. It is 0 after an overrun. */
   inputStepsMax: Infinity,
 };
@@ -47,7 +50,6 @@ let listener: CountListener | undefined;
 
 /** The child's side of the count for one input. */
 export interface CountListener {
-  /** Whether the code under test has the counter. Under a debugger, it does not. */
   readonly isCounted: boolean;
   /** Is called when a check asks for the work of code that has no counter. */
   onUncounted(): void;
@@ -55,26 +57,44 @@ export interface CountListener {
   onOverrun(error: Error): void;
 }
 
-/** Stops the code. Every later step throws too, so that no `catch` can keep a loop alive. */
+/** Whether the code under test has the counter, so that `observe` can call `operationsOf`. */
+export const canCountSteps = (): boolean => listener?.isCounted === true;
+
+/**
+ * Ends the current input with this error, if steps are counted. Every later step throws it, so that no `catch` can keep
+ * a loop alive.
+ */
+export const reportOverrun = (error: Error): void => {
+  if (overrun || !canCountSteps()) return;
+  overrun = error;
+  count.inputStepsMax = 0;
+  listener!.onOverrun(error);
+};
+
+/** Lets `observe` skip the explanation of a run that an overrun has ended. */
+export const throwIfOverrun = (): void => {
+  if (overrun) throw overrun;
+};
+
+/** @param caller The function that the code under test has called. The stack trace begins below it. */
 const stop = (caller: (...given: never[]) => unknown, words: string, steps: number): never => {
-  if (!overrun) {
-    overrun = new Error(`${words} after ${steps.toLocaleString('en').replaceAll(',', ' ')} steps`);
-    Error.captureStackTrace(overrun, caller);
-    count.inputStepsMax = 0;
-    listener?.onOverrun(overrun);
-  }
-  throw overrun;
+  throwIfOverrun();
+  const error = new Error(
+    `${words} after ${steps.toLocaleString('en').replaceAll(',', ' ')} steps`,
+  );
+  Error.captureStackTrace(error, caller);
+  reportOverrun(error);
+  throw error;
 };
 
 const STILL_WORKING = 'was still working';
 const NOT_ENDED = 'is a loop that has not ended';
 
 /** Returns the steps so far, with those of the built-ins. */
-const used = (): number => count.steps + count.itemSteps;
+const used = (): number => count.steps + count.builtInSteps;
 
 const call = (): void => {
-  if (++count.steps > count.inputStepsMax)
-    stop(call, STILL_WORKING, INPUT_FACTOR * stepsMax);
+  if (++count.steps > count.inputStepsMax) stop(call, STILL_WORKING, INPUT_FACTOR * stepsMax);
 };
 
 const setAlarm = (): void => {
@@ -95,8 +115,7 @@ const inspectLoop = (loopSteps: number, iterations: number): void => {
 
 /** Counts an iteration. A loop pays for all work since it was entered, including the functions that it calls. */
 const iterate = (usedAtEntry: number, iterations: number): void => {
-  if (++count.steps > count.inputStepsMax)
-    stop(iterate, STILL_WORKING, INPUT_FACTOR * stepsMax);
+  if (++count.steps > count.inputStepsMax) stop(iterate, STILL_WORKING, INPUT_FACTOR * stepsMax);
   const loopSteps = used() - usedAtEntry;
   if (loopSteps > alarm.steps || (iterations > alarm.iterations && loopSteps > alarm.stepsMin))
     inspectLoop(loopSteps, iterations);
@@ -105,8 +124,14 @@ const iterate = (usedAtEntry: number, iterations: number): void => {
 /** Adds items. It ignores NaN and negative counts, so that no code can get steps back. */
 export const charge = (more: number): void => {
   if (!(more > 0)) return;
-  items += Math.min(more, ITEMS_MAX);
-  count.itemSteps = Math.floor(items / ITEMS_PER_STEP);
+  const charged = Math.min(more, ITEMS_MAX);
+  items += charged;
+  count.builtInSteps += charged / ITEMS_PER_STEP;
+};
+
+/** Charges for a call that is slow whatever its input is. It adds no items, so it cannot hide how work grows. */
+export const chargeSlowCall = (): void => {
+  count.builtInSteps += SLOW_CALL_STEPS;
 };
 
 /** Returns the number of elements, characters or bytes in a value, or 0 if the value is no collection. */
@@ -121,6 +146,7 @@ export const COUNTER = {
   used,
   call,
   iterate,
+  caught: chargeSlowCall,
   copied<Value>(collection: Value): Value {
     charge(itemsIn(collection));
     return collection;
@@ -152,7 +178,7 @@ export type Counter = typeof COUNTER;
 
 /** Starts the count for one input. */
 export const startCount = (budget: Budget, next: CountListener): void => {
-  count.steps = count.itemSteps = items = loopShare = 0;
+  count.steps = count.builtInSteps = items = loopShare = 0;
   stepsAtPause = -1;
   ({ iterations: iterationsMax, steps: stepsMax } = budget);
   count.inputStepsMax = INPUT_FACTOR * stepsMax;
@@ -162,7 +188,8 @@ export const startCount = (budget: Budget, next: CountListener): void => {
 };
 
 /** Returns the largest share of its budget that the current input has used. The code is stopped above 1. */
-export const budgetShare = (): number => Math.max(loopShare, count.steps / (INPUT_FACTOR * stepsMax));
+export const budgetShare = (): number =>
+  Math.max(loopShare, count.steps / (INPUT_FACTOR * stepsMax));
 
 /** A loop may visit each element of its input a few times, and the matrix demands a margin beyond that. */
 export const ITERATIONS_PER_ELEMENT = 20;
@@ -172,9 +199,6 @@ export const allowElements = (elements: number): void => {
   iterationsMax = Math.max(iterationsMax, ITERATIONS_PER_ELEMENT * elements);
   setAlarm();
 };
-
-/** Whether `observe` can call `operationsOf`. */
-export const canCountSteps = (): boolean => listener?.isCounted === true;
 
 /**
  * Returns the operations of `act`: its steps and its items, each of which counts as 1. If the code has no counter, the

@@ -76,11 +76,12 @@ const chargeOf = ({ node, parent }: Path): string | undefined => {
 const entryOf = (counter: string, loop: AnyNode): string => `${counter}Entry${loop.start}`;
 const iterationsOf = (counter: string, loop: AnyNode): string => `${counter}Count${loop.start}`;
 
-/** Returns the call that counts each run of this node, if the node is the body of a loop or of a function. */
+/** Returns the call that counts each run of this node, if the node is the body of a loop, function or `catch`. */
 const stepOf = (counter: string, node: AnyNode, above: AnyNode): string | undefined => {
   if (!('body' in above) || above.body !== node) return undefined;
   if (isLoop(above))
     return `${counter}.iterate(${entryOf(counter, above)}, ++${iterationsOf(counter, above)})`;
+  if (above.type === 'CatchClause') return `${counter}.caught()`;
   // `child/stand-ins.ts` reads the text of the bundler's getters, such as `() => name`.
   const isGetter = node.type === 'Identifier' && 'params' in above && above.params.length === 0;
   return isFunction(above) && !isGetter ? `${counter}.call()` : undefined;

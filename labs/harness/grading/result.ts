@@ -102,6 +102,10 @@ export const NEEDS_NEWER_NODE = /, which (?:this Node\.js|Node\.js \d+) lacks; N
 export const needsNewerNode = ({ reason = '' }: { readonly reason?: string }): boolean =>
   NEEDS_NEWER_NODE.test(reason);
 
+/** Matches the `reason` of a failure in which the step counter has stopped the code. */
+export const OUT_OF_STEPS =
+  /(?:has not ended|still working) after [\d ]+ steps|actions in one handler/;
+
 /** Returns whether the time limit has ended a check, so that its verdict may depend on the computer. */
 export const hasTimedOut = ({ reason = '' }: { readonly reason?: string }): boolean =>
   /was still running after [\d.]+ s/.test(reason);

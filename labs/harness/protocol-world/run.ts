@@ -5,6 +5,7 @@ import type { Recording } from '#reference/picture/recording.ts';
 import { recordingOf } from '#reference/sim/protocol/show/recording.ts';
 import { frozenValueOf } from '#reference/sim/protocol/snapshot.ts';
 import { World, type Subject } from '#reference/sim/protocol/world.ts';
+import { throwIfOverrun } from '../checks/step-counter.ts';
 import { quietly, textOf, whileHearing } from '../world/hearing.ts';
 import type { Cluster } from './cluster.ts';
 import { explanationOf, type Explanation } from './explanation.ts';
@@ -163,6 +164,7 @@ export const playExplained = (
   isByHand = false,
 ): Run & Partial<Explanation> => {
   const { world, finding, ...run } = playShown(cluster, codeOf, schedule, isByHand);
+  throwIfOverrun();
   if (!finding) return { lines: plainLines(world, linesOf(world, undefined)), ...run };
   const drive = (again: World): void => {
     for (const step of schedule.steps) if (step !== HOLD) perform(again, cluster, step);

@@ -9,7 +9,9 @@ import type {
   ProtocolNode,
   ProtocolRun,
 } from '#contracts/protocol.ts';
+import { TooManyActions } from '#reference/sim/protocol/broken.ts';
 import type { Subject } from '#reference/sim/protocol/world.ts';
+import { reportOverrun } from '../checks/step-counter.ts';
 import { operationsOf, type Cluster, type Law } from './cluster.ts';
 import { withNumbers } from './operations.ts';
 
@@ -53,6 +55,16 @@ const withCoarseTimers = (host: ProtocolHost): ProtocolHost => ({
 /** The budget for checking the history of a schedule. It takes a fraction of the time limit of one input. */
 const STEPS_MAX = 100_000;
 
+/** A loop that sends without end is stopped like any other, because shrinking such a run would take many seconds. */
+const callHandler = (code: () => unknown): unknown => {
+  try {
+    return code();
+  } catch (error) {
+    if (error instanceof TooManyActions) reportOverrun(error);
+    throw error;
+  }
+};
+
 export const subjectOf = (
   cluster: Cluster,
   codeOf: CodeOf,
@@ -74,7 +86,7 @@ export const subjectOf = (
   const { lastTurns, allowsImmediateRetries } = cluster;
   return {
     protocol,
-    call: (code) => code(),
+    call: callHandler,
     lastTurns,
     allowsImmediateRetries,
     judgesAlwaysOnce: true,

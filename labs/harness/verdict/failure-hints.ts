@@ -4,7 +4,7 @@
  */
 import type { Checkpoint } from '#checkpoint';
 import type { Outcome } from '../context/state.ts';
-import { NEEDS_NEWER_NODE } from '../grading/result.ts';
+import { NEEDS_NEWER_NODE, OUT_OF_STEPS } from '../grading/result.ts';
 
 interface FailureHints {
   /** Shown hints are counted under this name. */
@@ -51,7 +51,7 @@ const BY_REASON: readonly (FailureHints & { readonly pattern: RegExp })[] = [
   },
   {
     key: 'does-not-end',
-    pattern: /has not ended after|was still (?:running|working) after|used more than \d+ MB/,
+    pattern: new RegExp(`${OUT_OF_STEPS.source}|was still running after|used more than \\d+ MB`),
     hints: [
       'For each loop, ask what brings it closer to its end in every round, also in a round that skips or refuses something. If all loops end, look for work that repeats: an item that is visited again, or a list that is copied or searched in every round.',
     ],

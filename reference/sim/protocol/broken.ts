@@ -45,6 +45,9 @@ export const brokenLaw = (law: string, saw?: string, thrown?: unknown): Broken =
 /** A wrong use of the host. Its message continues the sentence "The code of ann ...". */
 export class Misuse extends Error {}
 
+/** A handler takes so many actions that it is probably in an endless loop. */
+export class TooManyActions extends Misuse {}
+
 /** What the code of a node has thrown, as the reason why the run fails. */
 export const brokenByCode = (node: string, thrown: unknown): Broken => {
   const [law, deed] =

@@ -2,7 +2,7 @@
  * Runs the code of the nodes in `explore`, the simulator for any protocol, and records what they do. It runs one turn
  * (one call of a node's code) at a time.
  */
-import { brokenByCode, Misuse, promiseMisuse } from './broken.ts';
+import { brokenByCode, Misuse, promiseMisuse, TooManyActions } from './broken.ts';
 import { mayKnowIn } from './causality.ts';
 import { chanceOf, seedOf } from './chance.ts';
 import {
@@ -269,7 +269,7 @@ export class Nodes {
     const isLive = this.isLive(member, crashes);
     const turn = this.turn!;
     if (turn.done.length >= ACTIONS_MAX)
-      throw new Misuse(`takes more than ${ACTIONS_MAX} actions in one handler`);
+      throw new TooManyActions(`takes more than ${ACTIONS_MAX} actions in one handler`);
     const isTrapped = isLive && turn.done.length > 0 && this.trap?.(member, turn.done, intent.on);
     turn.done.push(intent.on);
     this.onAction?.(member.name, intent.on, isLive);

@@ -6,7 +6,7 @@ import type { Lab } from '#labs/catalog.ts';
 import { isOfClass } from '#labs/harness/context/class-file.ts';
 import { listed } from '../../context/layout.ts';
 import { hasMarkingRules } from '../../context/schedule.ts';
-import { hasBrokenAnswers, needsNewerNode } from '../../grading/result.ts';
+import { hasBrokenAnswers, hasTimedOut, needsNewerNode } from '../../grading/result.ts';
 import type { Grade } from '../document.ts';
 import { grouped } from '../report/grouped.ts';
 import { isWritten } from '../submissions/submission.ts';
@@ -24,6 +24,7 @@ export interface Flag {
     | 'files'
     | 'grader'
     | 'node'
+    | 'timeout'
     | 'answers'
     | 'questions'
     | 'same seed'
@@ -116,6 +117,15 @@ const nodeFlags = ({ labs }: Grade): Flag[] =>
     [...new Set(checks.filter(needsNewerNode).map(({ reason }) => reason))].map((reason) => ({
       kind: 'node',
       text: `lab ${lab}: ${reason}`,
+    })),
+  );
+
+/** Flags the checks that failed by the clock, and not by the count of steps. */
+const timeoutFlags = ({ labs }: Grade): Flag[] =>
+  labs.flatMap(({ checks }) =>
+    [...Map.groupBy(checks.filter(hasTimedOut), ({ reason }) => reason)].map(([reason, found]) => ({
+      kind: 'timeout',
+      text: `${few(found.map(({ id }) => id))}: ${reason}`,
     })),
   );
 
@@ -241,6 +251,7 @@ export const flagsIn = (
       ...fileFlags(entrant, labs),
       ...graderFlags(grade, labs),
       ...nodeFlags(grade),
+      ...timeoutFlags(grade),
       ...answersFlags(grade),
       ...questionFlags(entrant, entrants, grade),
       ...seedFlags(entrant),

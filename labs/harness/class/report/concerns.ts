@@ -101,6 +101,11 @@ const LOOKS: readonly (Omit<Concern, 'facts'> & { readonly look: Look })[] = [
     look: flagged('node'),
   },
   {
+    title: 'Time decided',
+    advice: `These checks gave 0 points, and a faster computer might give more. Read the code. If it is correct, write the lab's points into ${DECISIONS_FILE}.`,
+    look: flagged('timeout'),
+  },
+  {
     title: 'Does not load',
     advice: 'All checks of the lab gave 0 points. Often one line is wrong.',
     look: ({ grade }) =>

@@ -15,6 +15,7 @@ import type { Lab } from '#labs/catalog.ts';
 import {
   hasBrokenAnswers,
   needsNewerNode,
+  OUT_OF_STEPS,
   type CheckResult,
   type Result,
 } from '../../grading/result.ts';
@@ -57,15 +58,19 @@ const CRASHED: Unchecked = {
   command: INSTALL,
 };
 
+/** An endless loop names its own cause, and the compiler would only complain about the code behind it. */
+const namesCause = (failure: { readonly reason?: string }): boolean =>
+  needsNewerNode(failure) || OUT_OF_STEPS.test(failure.reason ?? '');
+
 const mayBeOfTypes = (check: CheckResult): boolean =>
-  check.verdict === 'fail' && !hasBrokenAnswers(check) && !needsNewerNode(check);
+  check.verdict === 'fail' && !hasBrokenAnswers(check) && !namesCause(check);
 
 /**
  * Whether a type check is useful: something failed without naming its own cause, or all checks pass and a type error
  * would be the last thing that is wrong.
  */
 export const wantsTypes = ({ problem, checks }: Result): boolean => {
-  if (problem) return problem.kind !== 'syntax' && !needsNewerNode(problem);
+  if (problem) return problem.kind !== 'syntax' && !namesCause(problem);
   return checks.some(mayBeOfTypes) || checks.every(({ verdict }) => verdict === 'pass');
 };
 

@@ -3,7 +3,7 @@
  * result, so `splice(-4)` costs 4 items however long the list is. A method with a callback, such as `map`, needs no
  * wrapper, because each call of the callback is a step.
  */
-import { charge, COUNTER, itemsIn } from '../../checks/step-counter.ts';
+import { charge, chargeSlowCall, COUNTER, itemsIn } from '../../checks/step-counter.ts';
 import { ITERATOR_PROTOTYPE } from './built-ins.ts';
 
 type Method = (this: unknown, ...given: unknown[]) => unknown;
@@ -25,6 +25,11 @@ const indexIn = (length: number, index: unknown, missing: number): number => {
 const ofReceiver = (receiver: unknown): number => itemsIn(receiver);
 const ofArgument = (_: unknown, given: List): number => itemsIn(given[0]);
 const ofResult = (_: unknown, __: List, result: unknown): number => itemsIn(result);
+
+const ofClone = (_: unknown, __: List, clone: unknown): number => {
+  chargeSlowCall();
+  return itemsIn(clone);
+};
 
 const ofRange = ({ length }: List, given: List): number =>
   indexIn(length, given[2], length) - indexIn(length, given[1], 0);
@@ -101,7 +106,7 @@ const costsByOwner = (): readonly (readonly [object, Costs])[] => [
   [ITERATOR_PROTOTYPE, { drop: (_: unknown, [count]: [number]) => count, toArray: ofResult }],
   [Object, { 'keys values entries': ofResult }],
   [JSON, { stringify: ofResult, parse: ofArgument }],
-  [globalThis, { structuredClone: ofResult }],
+  [globalThis, { structuredClone: ofClone }],
 ];
 
 /** Replaces a method with one of the same name and length. A browser may lack the method. */

@@ -4,6 +4,7 @@
  * receives the output immediately while it calls a node. Outside a child, the normal console is used, and a world
  * receives nothing.
  */
+import { chargeSlowCall } from '../../checks/step-counter.ts';
 import { heard, isQuiet, textOf } from '../../world/hearing.ts';
 import type { ConsoleOutput } from '../wire.ts';
 
@@ -23,6 +24,7 @@ export const createPrinter = (charactersMax: () => number): Printer => {
   /** The most recent output of nodes, in whole lines, because the line just before a failure is the most useful. */
   let byNodes: string[] = [];
   const print = (...values: unknown[]) => {
+    chargeSlowCall();
     if (isQuiet()) return;
     const byNode = heard(values);
     if (byNode !== undefined) byNodes.push(`${byNode}\n`.slice(0, charactersMax()));
