@@ -34,9 +34,6 @@ export type Judgement =
 export const NEEDS_TERMINAL = 'needs the terminal, because a browser cannot measure memory';
 const NEEDS_COUNTER = 'needs a run without the debugger, because it counts steps';
 
-const TIME_DECIDED = 'time decided this, so another computer may judge differently';
-const ANY_FUNCTION = 'the cause can be in any function that this check calls';
-
 export type Failure = Extract<Judgement, { readonly verdict: 'fail' }>;
 
 /** The graded code, with the data needed to find its source lines. */
@@ -138,9 +135,9 @@ export const judgeReply = (code: Code, check: Check, input: unknown, reply: Repl
       const { file, symbol } = code.bundle.locate(outermostFirst(reply.stack ?? '')) ?? {};
       const isKnown = file !== undefined && symbol !== undefined;
       const where = isKnown ? whereIs(code.subject, code.bundle.texts, { file, symbol }) : place();
-      const notes = [TIME_DECIDED, ...(isKnown ? [] : [ANY_FUNCTION])];
-      const words = [reply.reason, ...(reply.how === 'time' ? notes : [])].join('; ');
-      const reason = `${isKnown ? symbol : 'the code'} ${words}`;
+      const doubt =
+        reply.how === 'time' ? '; the cause can be in any function that this check calls' : '';
+      const reason = isKnown ? `${symbol} ${reply.reason}` : `the code ${reply.reason}${doubt}`;
       return { verdict: 'fail', reason, where, ...given() };
     }
   }

@@ -70,6 +70,7 @@ export interface Runner {
 /** A message about a batch, which is the list of inputs in one request. */
 type BatchMessage = Exclude<ChildMessage, { readonly kind: 'ready' }>;
 
+const TIME_DECIDED = 'time decided, not the count of steps';
 const SLOW_START =
   'this computer lacks time or memory to start the grading process: close other programs, then try again';
 
@@ -121,7 +122,9 @@ export const createRunner = (host: GraderHost, options: RunnerOptions): Runner =
   /** Returns a child's next message. If the system has killed the child, the next request gets a new one. */
   const lineOf = async (asked: Child, waitMs: number) => {
     try {
-      return await asked.next(waitMs);
+      const line = await asked.next(waitMs);
+      const isBackstop = parts?.isCounted && line.kind === 'died' && line.how === 'time';
+      return isBackstop ? { ...line, reason: `${line.reason} (${TIME_DECIDED})` } : line;
     } catch (error) {
       dismiss();
       throw error;

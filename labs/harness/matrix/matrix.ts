@@ -86,7 +86,8 @@ const failures = ({ checks }: SeedResult): string[] =>
 /** A learner's correct program may be this many times as slow as those of the lab's author. */
 const MARGIN = 10;
 
-const marginProblems = ({ budgetShares }: SeedResult): string[] =>
+/** Names the checks in which a correct program comes too close to the budget. */
+export const marginProblems = ({ budgetShares }: SeedResult): string[] =>
   [...budgetShares]
     .filter(([, share]) => share * MARGIN > 1)
     .map(

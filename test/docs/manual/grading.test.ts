@@ -9,7 +9,7 @@ import { student } from '#labs/harness/class/student-command.ts';
 import { TEACHERS } from '#labs/harness/class/teachers.ts';
 import { optionSpec } from '#labs/harness/commands/grammar.ts';
 import { exitCodeOf, type Replay } from '#labs/harness/grading/result.ts';
-import { LIMITS } from '#labs/harness/grading/wire.ts';
+import { BACKSTOP_FACTOR, LIMITS } from '#labs/harness/grading/wire.ts';
 import { textOf } from '#test/support/text.ts';
 import {
   code,
@@ -132,7 +132,9 @@ it('lists every verdict with its exit code, in the order in which they decide', 
 
 it('has the limits of the sandbox', () => {
   expect(sectionOf('marking', 'The sandbox')).toContain(`${LIMITS.memoryMB} MB`);
-  expect(sectionOf('marking', 'The sandbox')).toContain(`after ${LIMITS.replyMs / 1_000} s`);
+  expect(sectionOf('marking', 'The sandbox')).toContain(
+    `after ${(BACKSTOP_FACTOR * LIMITS.replyMs) / 1_000} s`,
+  );
 });
 
 it('says how the seed of a student is made', () => {

@@ -49,7 +49,7 @@ it.each([
   { yours: 70_000, shown: 'under 100 MiB' },
   { yours: 2 ** 18, shown: '250 MiB' },
 ])('shows $yours bytes for each of 1 000 peers as $shown', ({ yours, shown }) => {
-  const price = { yours, reference: 3_000, isFound: false };
+  const price = { yours, reference: 3_000 };
   expect(priceCheck.proves(1, [price], [slows.at(-1)])).toContain(
     `this code holds ${shown}, reference under 100 MiB`,
   );

@@ -65,18 +65,18 @@ it.each(Object.entries(LOOKING))('finds fault with strange results of %s', (name
   }
 });
 
-const firstFailure = async (groups: string) => {
+const resultsFor = async (groups: string) => {
   const edits = inFile('overlay.ts')(GROUPS_LOOP, groups);
   const target = { lab, subject: 'mutant', folder: solutionOf(lab), edits };
   const [result] = await gradeSeeds(target, { checks, seeds: ['1'], untilFirst: false });
-  return result!.checks.find(({ verdict }) => verdict !== 'pass');
+  return result!.checks;
 };
 
 it('shows the holes in a list', async () => {
   const byNumber = `const made: number[][] = [];
   for (const member of members) (made[Math.floor(member / size)] ??= []).push(member);
   if (size > 0) return made;`;
-  expect(await firstFailure(byNumber)).toMatchObject({
+  expect((await resultsFor(byNumber))[0]).toMatchObject({
     id: '13.1',
     verdict: 'fail',
     reason: expect.stringContaining(
@@ -85,13 +85,9 @@ it('shows the holes in a list', async () => {
   });
 });
 
-it('does not wait for groups that copy the rest of a long list each time', async () => {
-  // A fast machine gets through with `splice`, which only moves memory.
-  const copying = `for (let rest = [...members]; rest.length > 0; rest = rest.filter((_, at) => at >= size))
-    all.push(rest.slice(0, size));`;
-  expect(await firstFailure(copying)).toMatchObject({
-    id: '13.7',
-    verdict: 'fail',
-    reason: expect.stringMatching(/was still running after/),
-  });
+it('fails only 13.7 for a list that is moved once for each group, however fast that is', async () => {
+  const moving = `for (let at = 0; at < members.length; at += size) all.unshift(members.slice(at, at + size));`;
+  expect((await resultsFor(moving)).filter(({ verdict }) => verdict !== 'pass')).toMatchObject([
+    { id: '13.7', finding: { diagnosis: 'work-grows-too-fast' } },
+  ]);
 });

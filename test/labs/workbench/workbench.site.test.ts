@@ -246,10 +246,14 @@ describe.skipIf(browserMissing)('the workbench', () => {
     await bench.ready();
     expect(await bench.text('.score')).toBe('Not checked yet');
     await press('Check');
-    await shows('.suspicion pre', '<in>');
+    await shows('.detail', 'content.ts:1 is a loop that has not ended');
+    await shows('.detail pre', '<in>');
+    await bench.write({
+      'content.ts': 'export const canonical = () => /(a+)+$/.test("a".repeat(99) + "b");',
+    });
+    await press('Check');
     await press('Stop');
     await shows('.score', 'You stopped');
-    await shows('.suspicion pre', '<in>');
     await expectAccessible(bench);
 
     const second = await openBench(bench.profile, page.url());

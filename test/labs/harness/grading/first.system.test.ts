@@ -9,10 +9,10 @@ afterAll(stop);
 const WRONG = { 'sum.ts': 'export const add = (a: number, b: number) => Math.min(99, a + b);' };
 
 /** The result, and the checks in the order in which they were reported. */
-const gradeFirst = async (folder: string, check: string, replyMs = 1_000) => {
+const gradeFirst = async (folder: string, check: string) => {
   const heard: CheckResult[] = [];
   const hear = (result: CheckResult): void => void heard.push(result);
-  const target = { ...targetOf(folder), children: 1, limits: { replyMs } };
+  const target = { ...targetOf(folder), children: 1 };
   const first = { check, onResult: hear };
   return { heard, result: await grade({ ...target, ...TERMS, first, onCheck: hear }) };
 };
@@ -24,13 +24,6 @@ describe('the first check', () => {
     expect(result).toEqual(await grade({ ...targetOf(folder), ...TERMS }));
     expect(heard.map(({ id }) => id)).toEqual(['01.1', '01.3', '01.2', '01.1']);
     expect(heard[0]).toEqual(checkOf(result, '01.1'));
-  });
-
-  it('waits for its turn if it loops, and has all of its time there', async () => {
-    const folder = makeFolder({ 'sum.ts': 'export const add = () => { for (;;); };' });
-    const { heard, result } = await gradeFirst(folder, '01.1', 400);
-    expect(heard.map(({ id }) => id)).toEqual(['01.3', '01.2', '01.1']);
-    expect(checkOf(result, '01.1').reason).toBe('add was still running after 0.4 s');
   });
 });
 

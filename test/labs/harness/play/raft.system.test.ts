@@ -65,7 +65,7 @@ describe('half-written code', () => {
 
 it.each([
   ["throw new Error('oops');", /raft\.ts:\d+ .*oops/, 3],
-  ['for (;;);', /propose was still running/, 2],
+  ['for (;;);', /raft\.ts:\d+ is a loop that has not ended/, 2],
   ['const = ;', /raft\.ts/, 0],
 ])('shows the run up to %s', async (code, reason, count) => {
   const { play } = open(folderWith(inFile('raft.ts')('log.push(', `${code} log.push(`)));

@@ -173,7 +173,7 @@ describe('code that does not get to the end', () => {
   it('is ended where it has no end, and shows the steps before', async () => {
     const { world } = open(SOLUTION, TAKE, `${TAKE}(): never => { for (;;); }; const other = `);
     const { problem, recording } = await world.play(['hold', 'wait 1', 'write ann'], 'mine');
-    expect(problem?.reason).toMatch(/was still running after .* s$/);
+    expect(problem?.reason).toMatch(/^gossip\.ts:\d+ is a loop that has not ended/);
     const steps = recording.events.flatMap((event) => (event.on === 'step' ? [event.step] : []));
     expect(steps).toEqual(['hold', 'wait 1']);
     expect(problem?.step).toBe('write ann');

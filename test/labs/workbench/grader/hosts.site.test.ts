@@ -115,7 +115,7 @@ describe.skipIf(browserMissing)('in Chromium', () => {
     };
 
     it.each([
-      ['02.8', 'copies-again-and-again'],
+      ['02.8', 'keeps-what-it-gave'],
       ['04.7', 'friends-beyond-memory'],
     ])('gives no pass in %s to the mistake %s', async (id, diagnosis) => {
       expect(await gradeMutant(id, diagnosis)).toMatchObject([
@@ -237,10 +237,9 @@ describe.skipIf(browserMissing)('in Chromium', () => {
     });
 
     it('ends an endless loop, refuses a wrong job, and grades the next one', async () => {
-      const { checks } = await page.grade(lab, jobOf('for (;;);'));
-      expect(checks).toMatchObject([
-        { verdict: 'fail', reason: expect.stringContaining('still running') },
-      ]);
+      const { browser, node } = await gradeOnBoth(lab, withBody('for (;;);'), ['01.1']);
+      expect(browser).toEqual(node);
+      expect(browser.checks[0].reason).toMatch(/^content\.ts:\d+ is a loop that has not ended/);
       await expect(page.grade(lab, { ...jobOf(''), seed: '?' })).rejects.toThrow('a seed is');
       expect(exitCodeOf(await page.grade(lab, jobOf('')))).toBe(0);
     });
