@@ -72,7 +72,7 @@ const SHOWN_BYTES_MIN = 100 * MIB;
 /** What 1 000 peers that announce a frame and then stop may cost, to meet the goal. */
 const GOAL_BYTES = 128 * MIB;
 /** The figure of the reference. A test measures it. */
-const REFERENCE_OPERATIONS = 6;
+const REFERENCE_OPERATIONS = 5;
 
 const streamOf = ({ bodyBytes, bytes }: Slow): Uint8Array => {
   const stream = new Uint8Array(bytes).fill(0xa1);
