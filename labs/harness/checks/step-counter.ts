@@ -11,22 +11,25 @@ import type { Budget } from '#checkpoint';
 export const BUDGET: Budget = { iterations: 2_000, steps: 100_000_000 };
 
 /** A loop that has used up its iterations may go on until it has also used this many steps. */
-export const LOOP_STEPS_MIN = 1_000_000;
+const LOOP_STEPS_MIN = 1_000_000;
+
+/** A loop may visit each element of its input a few times, and the matrix demands a margin beyond that. */
+const ITERATIONS_PER_ELEMENT = 20;
 
 /** A built-in handles about this many items in the time of one step. */
-export const ITEMS_PER_STEP = 16;
+const ITEMS_PER_STEP = 16;
 
 /** The cost of printing a line, of catching an error, and of `structuredClone`. Each takes some microseconds. */
-export const SLOW_CALL_STEPS = 200;
+const SLOW_CALL_STEPS = 200;
 
 /** An input gets more steps than one loop, so that an endless loop is stopped before a short one inside it. */
-export const INPUT_FACTOR = 2;
+const INPUT_FACTOR = 2;
 
 /** No list has more items. An infinite charge would make every later difference NaN. */
 const ITEMS_MAX = 2 ** 32;
 
 /** A loop's share of the budget is recorded only when it has grown by this much, which keeps an iteration fast. */
-const SHARE_PRECISION = 0.01;
+const SHARE_PRECISION = 0.001;
 
 /** The numbers that each step reads. The engine is faster with fields than with the variables of a module. */
 const count = {
@@ -50,7 +53,6 @@ let listener: CountListener | undefined;
 
 /** The child's side of the count for one input. */
 export interface CountListener {
-  readonly isCounted: boolean;
   /** Is called when a check asks for the work of code that has no counter. */
   onUncounted(): void;
   /** Receives the error that stops the code. Its stack trace begins at the loop or function that was running. */
@@ -58,7 +60,7 @@ export interface CountListener {
 }
 
 /** Whether the code under test has the counter, so that `observe` can call `operationsOf`. */
-export const canCountSteps = (): boolean => listener?.isCounted === true;
+export const canCountSteps = (): boolean => stepsMax < Infinity;
 
 /**
  * Ends the current input with this error, if steps are counted. Every later step throws it, so that no `catch` can keep
@@ -176,11 +178,12 @@ export const COUNTER = {
 
 export type Counter = typeof COUNTER;
 
-/** Starts the count for one input. */
-export const startCount = (budget: Budget, next: CountListener): void => {
+/** Starts the count for one input. Code that has no counter gets no budget. */
+export const startCount = (budget: Budget | undefined, next: CountListener): void => {
   count.steps = count.builtInSteps = items = loopShare = 0;
   stepsAtPause = -1;
-  ({ iterations: iterationsMax, steps: stepsMax } = budget);
+  iterationsMax = budget?.iterations ?? Infinity;
+  stepsMax = budget?.steps ?? Infinity;
   count.inputStepsMax = INPUT_FACTOR * stepsMax;
   setAlarm();
   overrun = undefined;
@@ -190,9 +193,6 @@ export const startCount = (budget: Budget, next: CountListener): void => {
 /** Returns the largest share of its budget that the current input has used. The code is stopped above 1. */
 export const budgetShare = (): number =>
   Math.max(loopShare, count.steps / (INPUT_FACTOR * stepsMax));
-
-/** A loop may visit each element of its input a few times, and the matrix demands a margin beyond that. */
-export const ITERATIONS_PER_ELEMENT = 20;
 
 /** Raises the iterations of the budget for the current input. Call it in `observe`, before the code gets a long list. */
 export const allowElements = (elements: number): void => {
@@ -210,21 +210,3 @@ export const operationsOf = (act: () => void): number => {
   act();
   return count.steps + items - before;
 };
-
-/** The operations for each element of a short input, and of one that is `SIZE_FACTOR` times as long. */
-export interface Growth {
-  readonly short: number;
-  readonly long: number;
-}
-
-export const SIZE_FACTOR = 16;
-
-/** For the long input, sorting costs 1.5 times as much for each element, and quadratic code 6 to 16 times. */
-const GROWTH_MAX = 3;
-
-/** Below this many operations for each element, a factor means little: it depends on when a buffer has last grown. */
-const OPERATIONS_MIN = 5;
-
-/** Whether the work grows clearly faster than the input. */
-export const isSuperlinear = ({ short, long }: Growth): boolean =>
-  long > GROWTH_MAX * Math.max(short, OPERATIONS_MIN);

@@ -12,14 +12,9 @@
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import { FRAME_BYTES_MAX } from '#contracts/frames.ts';
 import * as reference from '../reference.ts';
+import { type Growth, isSuperlinear, SIZE_FACTOR } from '#labs/harness/checks/growth.ts';
 import { heldBytes } from '#labs/harness/checks/memory.ts';
-import {
-  allowElements,
-  type Growth,
-  isSuperlinear,
-  operationsOf,
-  SIZE_FACTOR,
-} from '#labs/harness/checks/step-counter.ts';
+import { allowElements, operationsOf } from '#labs/harness/checks/step-counter.ts';
 import { decoderOf } from './feeding.ts';
 import { decodes } from './judging.ts';
 import { failsBySize } from './size-once.ts';

@@ -11,7 +11,7 @@ import {
   type Probe,
   type TraceLine,
 } from '#checkpoint';
-import type { Growth } from '#labs/harness/checks/step-counter.ts';
+import type { Growth } from '#labs/harness/checks/growth.ts';
 import { BEYOND } from '#labs/harness/checks/awkward.ts';
 import { counted } from '#labs/harness/context/layout.ts';
 import { rankBy, type Group } from '../given.ts';

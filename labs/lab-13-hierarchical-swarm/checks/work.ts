@@ -4,14 +4,9 @@
  * The check counts the operations for two lists, and compares them. A much longer list then tests the result.
  */
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
+import { type Growth, isSuperlinear, SIZE_FACTOR } from '#labs/harness/checks/growth.ts';
 import { passesQuietly } from '#labs/harness/checks/quietly.ts';
-import {
-  canCountSteps,
-  type Growth,
-  isSuperlinear,
-  operationsOf,
-  SIZE_FACTOR,
-} from '#labs/harness/checks/step-counter.ts';
+import { canCountSteps, operationsOf } from '#labs/harness/checks/step-counter.ts';
 import { grouped } from '#reference/commands/swarm/chart.ts';
 import type { Group } from '../given.ts';
 import { functionsOf, type Functions } from '../parts.ts';

@@ -50,24 +50,22 @@ const isInPlace = (source: Uint8Array, start: unknown, target: Uint8Array, at: u
 
 const TypedArray = Reflect.getPrototypeOf(Uint8Array) as Uint8ArrayConstructor;
 
-const listCosts = ({ indexOf }: Pick<List, 'indexOf'> | Uint8Array): Costs => ({
+const LIST_COSTS: Costs = {
   'slice with toSorted toReversed': ofResult,
   'reverse sort join': ofReceiver,
   fill: ofRange,
   copyWithin: (list: List, given: List) =>
     given[0] === (given[1] ?? 0) ? 0 : ofRange(list, given),
   indexOf: ofSearch,
-  includes: (list: List, given: List, isFound: boolean) =>
-    ofSearch(list, given, isFound ? (Reflect.apply(indexOf, list, given) as number) : -1),
   lastIndexOf: ({ length }: List, given: List, foundAt: number) =>
     indexIn(length, given[1], length) - foundAt,
-});
+};
 
 const costsByOwner = (): readonly (readonly [object, Costs])[] => [
   [
     Array.prototype,
     {
-      ...listCosts(Array.prototype),
+      ...LIST_COSTS,
       'concat flat flatMap toSpliced': ofResult,
       'shift unshift': ofReceiver,
       splice: ofSplice,
@@ -77,7 +75,7 @@ const costsByOwner = (): readonly (readonly [object, Costs])[] => [
   [
     TypedArray.prototype,
     {
-      ...listCosts(TypedArray.prototype),
+      ...LIST_COSTS,
       set: (target: Uint8Array, [source, at]: [Uint8Array, unknown]) =>
         isInPlace(source, 0, target, at) ? 0 : itemsIn(source),
     },
@@ -125,6 +123,14 @@ const charging = (original: Method, cost: Cost): Method =>
     return result;
   };
 
+/** `includes` does not tell how far it has searched, so it uses `indexOf`. Only NaN and holes need the original. */
+const searching = (includes: Method, indexOf: Method): Method =>
+  function (...given) {
+    if ((Reflect.apply(indexOf, this, given) as number) >= 0) return true;
+    const [item] = given;
+    return (item === undefined || Number.isNaN(item)) && Reflect.apply(includes, this, given);
+  };
+
 /** The `forEach` of a Map or a Set also visits what its callback adds, so it can be an endless loop. */
 const looping = (forEach: Method): Method =>
   function (callback, receiver) {
@@ -144,5 +150,7 @@ export const chargeBuiltIns = (): void => {
       for (const name of names.split(' ')) wrap(owner, name, (each) => charging(each, cost));
     }
   }
+  for (const { prototype } of [Array, TypedArray])
+    wrap(prototype, 'includes', (each) => searching(each, prototype.indexOf as Method));
   for (const { prototype } of [Map, Set]) wrap(prototype, 'forEach', looping);
 };

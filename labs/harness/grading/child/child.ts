@@ -201,8 +201,7 @@ export const serve = (
   };
 
   const startCountOf = ({ batch }: Job): void =>
-    startCount(checkpoint.budget ?? { iterations: Infinity, steps: Infinity }, {
-      isCounted: loaded?.isCounted === true,
+    startCount(loaded?.isCounted ? checkpoint.budget : undefined, {
       onUncounted: () => onUnmeasured('steps'),
       onOverrun({ message: reason, stack: thrownAt = '' }) {
         // The other inputs of the request would probably reach the same loop.

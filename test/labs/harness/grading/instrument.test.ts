@@ -1,21 +1,15 @@
 /** Instrumented code does what it did before, and an endless loop is stopped at its own line. */
 import { Script } from 'node:vm';
 import { afterAll, describe, expect, it } from 'vitest';
-import {
-  allowElements,
-  COUNTER,
-  isSuperlinear,
-  startCount,
-} from '#labs/harness/checks/step-counter.ts';
+import { isSuperlinear } from '#labs/harness/checks/growth.ts';
+import { allowElements, COUNTER, startCount } from '#labs/harness/checks/step-counter.ts';
 import { stop } from '#labs/harness/grading/grade.ts';
 import { nodeHost } from '#labs/harness/grading/node/host.ts';
 import { bundleOf } from '#labs/harness/grading/others.ts';
 import { lab, makeFolder } from './fixture/lab.ts';
 
-const UNLIMITED = { iterations: Infinity, steps: Infinity };
-
 afterAll(stop);
-afterAll(() => startCount(UNLIMITED, undefined));
+afterAll(() => startCount(undefined, undefined));
 
 /** Runs the body of a function, whose first line is line 2 of `sum.ts`. */
 const run = async (body: string, { isCounted = true, elements = 0, files = {} } = {}) => {
@@ -28,7 +22,7 @@ const run = async (body: string, { isCounted = true, elements = 0, files = {} } 
     const { file, line } = bundle.locate(stack);
     overrun = `${file}:${line} ${message}`;
   };
-  startCount({ iterations: 2_000, steps: 5_000_000 }, { isCounted, onOverrun });
+  startCount({ iterations: 2_000, steps: 5_000_000 }, { onOverrun });
   allowElements(elements);
   try {
     const value = await parts.sum.run();

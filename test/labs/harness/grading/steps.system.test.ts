@@ -17,7 +17,7 @@ const targetOf = (files, replyMs = DEADLINE_MS) => ({
   limits: { replyMs },
 });
 
-const gradeCounted = (files, checks = ['01.1', '01.2', '01.3'], replyMs = undefined) =>
+const gradeCounted = (files, checks = ['01.1', '01.2', '01.3'], replyMs = DEADLINE_MS) =>
   grade({ ...targetOf(files, replyMs), ...TERMS, checks });
 
 const inside = (statement: string) => ({
@@ -104,6 +104,7 @@ it('charges a built-in for the items that it creates, moves or searches', async 
     'Array.prototype.splice.call(list, 0, 4)': 1_000,
     'list.splice(0, 0)': 0,
     'list.includes(9)': 10,
+    '[1, NaN].includes(NaN) && [,].includes() && list.slice(993)': 10,
     'list?.indexOf(-1, 900)': 100,
     '[...list, 1]': 1_001,
     'Math.max(...list)': 1_000,

@@ -27,6 +27,6 @@ it('finds the budgets of the labs in their table', async () => {
   });
   const budgets = new Map();
   for (const lab of allLabs()) budgets.set(lab.number, (await lab.checkpoint()).budget);
-  for (const [number, budget] of stated) expect(budgets.get(number), number).toEqual(budget);
+  expect(stated.map(([number]) => [number, budgets.get(number)])).toEqual(stated);
   expect(stated).toHaveLength(18);
 });
