@@ -44,7 +44,7 @@ export const openGradingPage = async (policy = POLICY) => {
         })`);
       }
       const answer = await page.evaluate<Verdict | string>(
-        `reported = []; grader.call('grade', ${JSON.stringify(job)}, ({ check }) => check && reported.push(check.id)).catch(String)`,
+        `reported = []; grader.call('grade', ${JSON.stringify(job)}, ({ id }) => reported.push(id)).catch(String)`,
       );
       if (typeof answer === 'string') throw new Error(answer);
       return answer;
