@@ -18,7 +18,7 @@ import * as hello from './reference/hello.ts';
 import * as record from './reference/record.ts';
 
 export const checkpoint: Checkpoint = {
-  budget: { ...BUDGET, iterations: 2_000_000 },
+  budget: { ...BUDGET, iterations: 200_000 },
   checks: withHints(hints, [
     ...didChecks,
     signatureCheck,

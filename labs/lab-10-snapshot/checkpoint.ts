@@ -25,7 +25,7 @@ const onRefusals: Check = withHistories(refusalCheck, () => LATE_REFUSALS);
 const onRestarts: Check = withHistories(restartCheck, mixedFaults);
 
 export const checkpoint: Checkpoint = {
-  budget: { ...BUDGET, iterations: 4_000_000 },
+  budget: { ...BUDGET, iterations: 200_000 },
   checks: withHints(hints, [
     roundCheck,
     damageCheck,

@@ -5,6 +5,7 @@
 import type { Parts, TraceLine } from '#checkpoint';
 import { handOver } from '#labs/harness/checks/awkward.ts';
 import { quietly } from '#labs/harness/checks/quietly.ts';
+import { allowElements } from '#labs/harness/checks/step-counter.ts';
 import { textOf, whileHearing } from '#labs/harness/world/hearing.ts';
 import { valueText } from '#labs/harness/world/value-text.ts';
 import * as given from '../given.ts';
@@ -49,8 +50,11 @@ const wordsOf = (returned: unknown): Fed => {
 /** The limit on the length of a body, for streams in which the limit does not matter. */
 const HIGH_LIMIT = 1_000;
 
-export const decoderOf = (parts: Parts, bodyBytesMax = HIGH_LIMIT): Decoder =>
-  (parts['frames']!['createDecoder'] as (bodyBytesMax: number) => Decoder)(bodyBytesMax);
+export const decoderOf = (parts: Parts, bodyBytesMax = HIGH_LIMIT): Decoder => {
+  // A decoder may prepare the room for a whole body before its bytes come.
+  allowElements(bodyBytesMax);
+  return (parts['frames']!['createDecoder'] as (bodyBytesMax: number) => Decoder)(bodyBytesMax);
+};
 
 const copyOf = <Value>(list: Value): Value => (Array.isArray(list) ? ([...list] as Value) : list);
 

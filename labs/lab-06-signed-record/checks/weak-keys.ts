@@ -5,6 +5,7 @@
 import { Point } from '@noble/ed25519';
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import { BEYOND } from '#labs/harness/checks/awkward.ts';
+import { allowElements } from '#labs/harness/checks/step-counter.ts';
 import { named } from '#labs/harness/checks/calling.ts';
 import { encodeSignature } from '#reference/layers/records/signature.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
@@ -59,6 +60,7 @@ const observe = (
   parts: Parts,
   { author, signature, texts, seed, isProbed, earlier }: Trial,
 ): readonly Answer[] => {
+  allowElements(Math.max(...texts.map(({ length }) => length)));
   const ask = (text: string, given: string, by = author): Answer => {
     const { tools, calls } = watch();
     const result = named(callOf(text), () => functionsOf(parts).isSignedBy(tools, by, text, given));

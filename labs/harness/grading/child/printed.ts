@@ -23,12 +23,16 @@ export const createPrinter = (charactersMax: () => number): Printer => {
   let cut = 0;
   /** The most recent output of nodes, in whole lines, because the line just before a failure is the most useful. */
   let byNodes: string[] = [];
+  let byNodesCharacters = 0;
   const print = (...values: unknown[]) => {
     chargeSlowCall();
     if (isQuiet()) return;
     const byNode = heard(values);
-    if (byNode !== undefined) byNodes.push(`${byNode}\n`.slice(0, charactersMax()));
-    while (byNodes.join('').length > charactersMax()) byNodes.shift();
+    if (byNode !== undefined) {
+      byNodes.push(`${byNode}\n`.slice(0, charactersMax()));
+      byNodesCharacters += byNodes.at(-1)!.length;
+    }
+    while (byNodesCharacters > charactersMax()) byNodesCharacters -= byNodes.shift()!.length;
     const line = `${textOf(values)}\n`;
     const room = Math.max(0, charactersMax() - kept.length);
     kept += line.slice(0, room);
@@ -48,6 +52,7 @@ export const createPrinter = (charactersMax: () => number): Printer => {
       kept = '';
       cut = 0;
       byNodes = [];
+      byNodesCharacters = 0;
       return taken;
     },
   };
