@@ -87,7 +87,7 @@ export const hintsByDiagnosis: HintsByDiagnosis = {
     'Rank all members of the group before you cut the list, however long it is.',
   ],
   'work-grows-too-fast': [
-    'filter, splice, shift and a slice of the whole rest each touch all remaining members. Move an index through the list, and copy only the members of one group at each step.',
+    'filter, splice, shift, unshift and a copy of the rest each touch a whole list. Move an index through the members, copy only those of one group, and add that group with push.',
   ],
   'missing-in-the-lowest-level': [
     'Make the lowest level from all numbers 0 to agents - 1, and leave it unchanged when you build the next one.',
