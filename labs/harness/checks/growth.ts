@@ -6,6 +6,7 @@ export interface Growth {
   readonly long: number;
 }
 
+/** The length of the long input, as a multiple of the short one. */
 export const SIZE_FACTOR = 16;
 
 /** For the long input, sorting costs 1.5 times as much for each element, and quadratic code 6 to 16 times. */

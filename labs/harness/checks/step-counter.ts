@@ -176,6 +176,7 @@ export const COUNTER = {
   resume: (usedAtEntry: number): number => (count.steps === stepsAtPause ? usedAtEntry : used()),
 };
 
+/** The third argument of an instrumented script. */
 export type Counter = typeof COUNTER;
 
 /** Starts the count for one input. Code that has no counter gets no budget. */

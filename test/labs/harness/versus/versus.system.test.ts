@@ -82,7 +82,7 @@ describe('versus', () => {
 
   it.each([
     ['throws in receive', `gossip.ts:${RECEIVE_LINE + 1} throws TypeError: no announcements`],
-    ['loops for ever', `gossip.ts:${RECEIVE_LINE + 1} is a loop that has not ended`],
+    ['loops for ever', `gossip.ts:${RECEIVE_LINE + 2} is a loop that has not ended`],
   ] as const)('says of one that %s in which schedule', async (name, words) => {
     const { code, lines } = await run(variant(name));
     expect(lines[1]).toBe('     schedule  write ann');
