@@ -246,6 +246,7 @@ describe.skipIf(browserMissing)('the workbench', () => {
     await bench.ready();
     expect(await bench.text('.score')).toBe('Not checked yet');
     await press('Check');
+    await bench.points();
     await shows('.detail', 'content.ts:1 is a loop that has not ended');
     await shows('.detail pre', '<in>');
     await bench.write({
@@ -265,7 +266,9 @@ describe.skipIf(browserMissing)('the workbench', () => {
     await page.evaluate(
       `for (let size = 2 ** 23; size >= 1; size /= 2) try { localStorage[size] = 'x'.repeat(size); } catch {}`,
     );
-    await bench.write(solved(ONE));
+    // The page deletes its kept run to make room, so the work must be longer than any such run.
+    const files = solved(ONE);
+    await bench.write({ ...files, 'content.ts': files['content.ts'] + '// long\n'.repeat(7_000) });
     await shows('[role=alert]', 'Your work is not saved');
     expect(await bench.check()).toBe(100);
   });
