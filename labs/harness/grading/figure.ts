@@ -14,8 +14,8 @@ export const figureOf = async (
   if (!inputs) return undefined;
   const observations: unknown[] = [];
   // These inputs are longer than a check's, and the author of slow code needs the figure most.
-  const isPatient = true;
-  for await (const reply of runner.observe(check.id, inputs, [], [], isPatient)) {
+  const usesBackstop = true;
+  for await (const reply of runner.observe(check.id, inputs, [], [], usesBackstop)) {
     const { verdict } = judgeReply(code, check, inputs[observations.length], reply);
     if (verdict !== 'pass' || reply.kind !== 'observed') return undefined;
     observations.push(reply.observation);

@@ -54,7 +54,7 @@ export interface Runner {
    *
    * @param others The numbers of the loaded labs whose layers are used.
    * @param standIns The exports to replace with the reference's versions.
-   * @param isPatient Whether the time limit is the backstop, even for code whose steps are not counted.
+   * @param usesBackstop Whether the time limit is the backstop, even for code whose steps are not counted.
    * @throws Error if the kit script does not start.
    */
   observe(
@@ -62,7 +62,7 @@ export interface Runner {
     inputs: readonly unknown[],
     others?: readonly string[],
     standIns?: readonly Place[],
-    isPatient?: boolean,
+    usesBackstop?: boolean,
   ): AsyncGenerator<Reply, void>;
   close(): void;
 }
@@ -81,8 +81,8 @@ export const createRunner = (host: GraderHost, options: RunnerOptions): Runner =
   let parts: Scripts | undefined;
   let child: Child | undefined;
   let batch = 0;
-  const limitMs = (isPatient = false): number =>
-    limits.replyMs * (isPatient || parts?.isCounted ? BACKSTOP_FACTOR : 1);
+  const limitMs = (usesBackstop = false): number =>
+    limits.replyMs * (usesBackstop || parts?.isCounted ? BACKSTOP_FACTOR : 1);
 
   const whenReady = async (started: Child): Promise<Child> => {
     const ready = await started.next(limits.startMs);
@@ -191,7 +191,7 @@ export const createRunner = (host: GraderHost, options: RunnerOptions): Runner =
       const started = await start();
       return 'kind' in started ? started : undefined;
     },
-    async *observe(check, inputs, others = [], standIns = [], isPatient) {
+    async *observe(check, inputs, others = [], standIns = [], usesBackstop) {
       const asked = await ask({ check, inputs, others, standIns });
       if ('kind' in asked) {
         yield asked;
@@ -199,7 +199,7 @@ export const createRunner = (host: GraderHost, options: RunnerOptions): Runner =
       }
       const number = batch;
       for (const _ of inputs) {
-        const line = await nextOf(asked, number, limitMs(isPatient));
+        const line = await nextOf(asked, number, limitMs(usesBackstop));
         if (line.kind === 'died' && line.how !== 'steps') dismiss();
         if (batch !== number) throw new Error('a later request has ended this one');
         yield replyOf(line);

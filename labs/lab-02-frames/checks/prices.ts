@@ -11,9 +11,11 @@
  */
 import { check, type Check, type Finding, type Parts } from '#checkpoint';
 import { FRAME_BYTES_MAX } from '#contracts/frames.ts';
+import type { Decoder } from '../given.ts';
 import * as reference from '../reference.ts';
 import { type Growth, isSuperlinear, SIZE_FACTOR } from '#labs/harness/checks/growth.ts';
-import { heldBytes } from '#labs/harness/checks/memory.ts';
+import { allocatedBy, canMeasureMemory, heldBytes } from '#labs/harness/checks/memory.ts';
+import { quietly } from '#labs/harness/checks/quietly.ts';
 import { allowElements, operationsOf } from '#labs/harness/checks/step-counter.ts';
 import { decoderOf } from './feeding.ts';
 import { decodes } from './judging.ts';
@@ -42,6 +44,7 @@ interface Held {
 /** The operations for each byte of a frame, and whether the decoder returned its body. */
 interface Copying extends Growth {
   readonly isFound: boolean;
+  readonly allocatesTooMuch: boolean;
 }
 
 type Price = Held | Copying;
@@ -53,6 +56,12 @@ type Price = Held | Copying;
  * byte.
  */
 const MOST = { copying: 200, waiting: 50, idle: 0.5 } as const;
+
+/**
+ * The bytes that one byte of a frame may allocate. This limit is a backstop for strings, whose copies are not counted.
+ * Correct decoders allocate 2 to 45, and one that copies its string for each of 2 048 chunks allocates 1 000.
+ */
+const ALLOCATED_MAX = 300;
 
 const PIECES = 2_048;
 const FRAMES = 8;
@@ -84,11 +93,21 @@ function* chunksOf(slow: Slow): Generator<Uint8Array> {
     yield stream.slice(at, at + slow.pieceBytes);
 }
 
+/** The decoder's limit is above the length of the body, because 02.6 tests a body at the limit. */
+const roomyDecoder = (parts: Parts, { bodyBytes }: Slow): Decoder =>
+  decoderOf(parts, Math.min(bodyBytes + 2 * LENGTH_BYTES, FRAME_BYTES_MAX));
+
+const exceedsAllocation = (parts: Parts, slow: Slow): boolean => {
+  const decoder = roomyDecoder(parts, slow);
+  const pushes = chunksOf(slow).map((chunk) => () => void decoder.push(chunk));
+  const bytesMax = ALLOCATED_MAX * slow.bytes;
+  return allocatedBy(pushes, bytesMax) > bytesMax;
+};
+
 /** Counts the operations for each byte of one frame. The count stops above the limit, because going on would be slow. */
 const countFor = (parts: Parts, slow: Slow) => {
   let [operations, isFound] = [0, false];
-  // The limit is above the length of the body, because 02.6 tests a body at the limit.
-  const decoder = decoderOf(parts, Math.min(slow.bodyBytes + 2 * LENGTH_BYTES, FRAME_BYTES_MAX));
+  const decoder = roomyDecoder(parts, slow);
   for (const chunk of chunksOf(slow)) {
     operations += operationsOf(() =>
       decoder.push(chunk).forEach(({ length }) => (isFound = length === slow.bodyBytes)),
@@ -98,15 +117,18 @@ const countFor = (parts: Parts, slow: Slow) => {
   return { perByte: operations / slow.bytes, isFound };
 };
 
+const countsTooMany = (growth: Growth): boolean =>
+  growth.long > MOST.copying || isSuperlinear(growth);
+
 const copyingOf = (parts: Parts, slow: Slow): Copying => {
   const { perByte: long, isFound } = countFor(parts, slow);
   const bytes = slow.bytes / SIZE_FACTOR;
   const short = countFor(parts, { ...slow, bytes, bodyBytes: bytes - LENGTH_BYTES }).perByte;
-  return { short, long, isFound };
+  // One measured frame is enough, and the counts decide wherever they can.
+  const isMeasured = !slow.isHidden && canMeasureMemory() && !countsTooMany({ short, long });
+  const allocatesTooMuch = isMeasured && quietly(() => exceedsAllocation(parts, slow));
+  return { short, long, isFound, allocatesTooMuch };
 };
-
-const copiesTooMuch = (copying: Copying): boolean =>
-  copying.long > MOST.copying || isSuperlinear(copying);
 
 /**
  * Returns the bytes that one decoder of each program holds. A measurement is slow, so the one after a program also
@@ -194,18 +216,27 @@ const inputText = (slow: Slow): string =>
     ? `${FRAMES} frames of ${sizeText(slow.bodyBytes)}, all complete`
     : `one frame: ${caseText(slow)}`;
 
-const whyQuadratic = ({ bytes }: Slow, { short, long }: Copying): Omit<Finding, 'input'> => {
-  const isCut = long > MOST.copying;
-  const ofShort = `${Math.round(short)} in a frame of ${sizeText(bytes / SIZE_FACTOR)}`;
-  return {
-    diagnosis: 'copies-again-and-again',
-    headline: 'Buffering one frame copies its bytes again and again',
-    saw: `each byte costs ${isCut ? `more than ${MOST.copying}` : Math.round(long)} operations${short > MOST.copying ? '' : `, and ${ofShort}`}`,
-    expected: `about the same for a long frame as for a short one, and at most ${MOST.copying}`,
-    because:
-      'the cost must grow with the bytes only; to copy all buffered bytes for each chunk, or after a fixed number of bytes, is quadratic',
-  };
+const operationsText = (bytes: number, { short, long }: Growth): string => {
+  const ofLong = long > MOST.copying ? `more than ${MOST.copying}` : Math.round(long);
+  const ofShort = `, and ${Math.round(short)} in a frame of ${sizeText(bytes / SIZE_FACTOR)}`;
+  return `each byte costs ${ofLong} operations${short > MOST.copying ? '' : ofShort}`;
 };
+
+const whyQuadratic = ({ bytes }: Slow, copying: Copying): Omit<Finding, 'input'> => ({
+  diagnosis: 'copies-again-and-again',
+  headline: 'Buffering one frame copies its bytes again and again',
+  ...(copying.allocatesTooMuch
+    ? {
+        saw: `more than ${sizeText(ALLOCATED_MAX * bytes)} allocated for one frame`,
+        expected: 'a few times the length of the frame',
+      }
+    : {
+        saw: operationsText(bytes, copying),
+        expected: `about the same for a long frame as for a short one, and at most ${MOST.copying}`,
+      }),
+  because:
+    'the cost must grow with the bytes only; to copy all buffered bytes for each chunk, or after a fixed number of bytes, is quadratic',
+});
 
 /** Returns the finding for a memory cost that is too high. */
 const tooMuch = ({ case: name, bytes }: Slow, yours: number): Omit<Finding, 'input'> => {
@@ -239,7 +270,9 @@ const judge = (slow: Slow, price: Price | null): Finding | undefined => {
     return isTooMuch ? { input, ...tooMuch(slow, price.yours) } : undefined;
   }
   if (price && !isLost(price))
-    return copiesTooMuch(price) ? { input, ...whyQuadratic(slow, price) } : undefined;
+    return countsTooMany(price) || price.allocatesTooMuch
+      ? { input, ...whyQuadratic(slow, price) }
+      : undefined;
   return {
     diagnosis: 'long-frame-lost',
     headline: 'A long frame in small chunks is not found',

@@ -41,7 +41,7 @@ export interface Seen {
   readonly neverAtTop?: number;
   readonly rigged?: Election;
   /**
-   * The read counts (see `work.ts`) of a `groups` that is too slow. That function would run out of time with this many
+   * The counts (see `work.ts`) of a `groups` that is too slow. That function would run out of steps with this many
    * agents, so the input fails at once.
    */
   readonly slow?: Growth;
