@@ -58,8 +58,8 @@ type Price = Held | Copying;
 const MOST = { copying: 200, waiting: 50, idle: 0.5 } as const;
 
 /**
- * The bytes that one byte of a frame may allocate. This limit is a backstop for strings, whose copies are not counted.
- * Correct decoders allocate 2 to 45, and one that copies its string for each of 2 048 chunks allocates 1 000.
+ * The copies of a string are not counted, so allocated bytes are compared too, if there are more than this many for each
+ * byte. Most decoders allocate 2 to 45, and one that copies its string for each of 2 048 chunks allocates 1 000.
  */
 const ALLOCATED_MAX = 300;
 
@@ -97,11 +97,19 @@ function* chunksOf(slow: Slow): Generator<Uint8Array> {
 const roomyDecoder = (parts: Parts, { bodyBytes }: Slow): Decoder =>
   decoderOf(parts, Math.min(bodyBytes + 2 * LENGTH_BYTES, FRAME_BYTES_MAX));
 
-const exceedsAllocation = (parts: Parts, slow: Slow): boolean => {
-  const decoder = roomyDecoder(parts, slow);
-  const pushes = chunksOf(slow).map((chunk) => () => void decoder.push(chunk));
-  const bytesMax = ALLOCATED_MAX * slow.bytes;
-  return allocatedBy(pushes, bytesMax) > bytesMax;
+const shorter = (slow: Slow): Slow => {
+  const bytes = slow.bytes / SIZE_FACTOR;
+  return { ...slow, bytes, bodyBytes: bytes - LENGTH_BYTES };
+};
+
+const allocationGrows = (parts: Parts, slow: Slow): boolean => {
+  const perByte = (frame: Slow): number => {
+    const decoder = roomyDecoder(parts, frame);
+    const pushes = chunksOf(frame).map((chunk) => () => void decoder.push(chunk));
+    return allocatedBy(pushes, Infinity) / frame.bytes;
+  };
+  const [short, long] = [perByte(shorter(slow)), perByte(slow)];
+  return long > ALLOCATED_MAX && isSuperlinear({ short, long });
 };
 
 /** Counts the operations for each byte of one frame. The count stops above the limit, because going on would be slow. */
@@ -122,11 +130,10 @@ const countsTooMany = (growth: Growth): boolean =>
 
 const copyingOf = (parts: Parts, slow: Slow): Copying => {
   const { perByte: long, isFound } = countFor(parts, slow);
-  const bytes = slow.bytes / SIZE_FACTOR;
-  const short = countFor(parts, { ...slow, bytes, bodyBytes: bytes - LENGTH_BYTES }).perByte;
+  const short = countFor(parts, shorter(slow)).perByte;
   // One measured frame is enough, and the counts decide wherever they can.
   const isMeasured = !slow.isHidden && canMeasureMemory() && !countsTooMany({ short, long });
-  const allocatesTooMuch = isMeasured && quietly(() => exceedsAllocation(parts, slow));
+  const allocatesTooMuch = isMeasured && quietly(() => allocationGrows(parts, slow));
   return { short, long, isFound, allocatesTooMuch };
 };
 

@@ -38,3 +38,9 @@ it('fails a decoder that copies its string for each chunk', async () => {
 it('passes a decoder that reads its string only when the frame is complete', async () => {
   expect((await gradeWith('')).verdict).toBe('pass');
 });
+
+it('passes a decoder that allocates much for each byte, but no more in a long frame', async () => {
+  const wasteful =
+    "for (const byte of bytes) isOver = String(byte).padEnd(999).split('x').length > 1;";
+  expect((await gradeWith(wasteful)).verdict).toBe('pass');
+});
