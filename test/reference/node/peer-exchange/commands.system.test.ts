@@ -70,6 +70,8 @@ it('sync reaches a member without the inviter, until the address is forgotten', 
   await ann.stop();
   expect((await sync(300)).out).toContain('up to date with ben');
   expect((await type('cleo', `dial ${ben.address} forget`)).code).toBe(0);
+  // ben knows the address of cleo, and would dial it sooner or later.
+  await ben.stop();
   const { err } = await sync(3);
   expect(err).toContain('no peer has answered');
   expect(err).not.toContain('ben');
