@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { readGrade } from '#labs/harness/class/document.ts';
-import { ROOT, temporary, type Ran } from '#test/support/command.ts';
-import { npm } from '#test/support/installed.ts';
+import { clockAt } from '#test/support/clock.ts';
+import { launch, temporary, type Ran } from '#test/support/command.ts';
 import { RELEASED, releasesWith } from '#test/support/released.ts';
 import { unpack } from './archive.ts';
 import { lost, namesIn } from './json-names.ts';
@@ -24,8 +24,11 @@ const textIn = (folder: string, file: string): string =>
 const rowsIn = (folder: string, table: string) =>
   parse<Row>(textIn(folder, table), { bom: true, columns: true });
 
+/** Runs the command on a day when all labs of these classes are due. */
 const grade = (...words: readonly string[]): Promise<Ran> =>
-  npm(ROOT, 'run', '-s', 'grade', ...words);
+  launch(process.execPath, ['reference/start/start.mjs', 'labs/harness/class/cli.ts', ...words], {
+    env: clockAt('2027-04-01'),
+  }).ended;
 const gradeCohort = (folder: string): Promise<Ran> =>
   grade('cohort', join(folder, 'submissions'), join(folder, 'marks'), 'json');
 
@@ -48,7 +51,7 @@ describe.each(releasesWith('class.tgz'))('a class that %s has graded', (version)
       throw new Error(`grade cohort ended with ${ran.code}:\n${ran.out}${ran.err}`);
   });
 
-  it('gets the same marks, and a note only where it had one', () => {
+  it('gets the same marks, and no new note but about copies', () => {
     const students = rowsIn(then, 'marks.csv').map((row) => ({
       student: row['student'],
       points: Number(row['points']),
@@ -63,7 +66,11 @@ describe.each(releasesWith('class.tgz'))('a class that %s has graded', (version)
       changes: [],
       replaced: true,
     };
-    expect(JSON.parse(ran.out)).toMatchObject({ ok: true, result });
+    const isCopyNote = (note: string) => note.includes('the same structure');
+    const printed = JSON.parse(ran.out, (key, value) =>
+      key === 'notes' ? value.filter((note) => !isCopyNote(note)) : value,
+    );
+    expect(printed).toMatchObject({ ok: true, result });
   });
 
   it.each(Object.entries(FACTS))('keeps the columns and the facts of %s', (table, isFact) => {

@@ -72,30 +72,36 @@ const withCheck = (result: Result, check: CheckResult): Result => {
   return { ...result, checks, ...totalsOf(checks) };
 };
 
+/** The grade document that has these results of the labs. */
+export const gradeWith = (
+  terms: StudentTerms,
+  kit: Grade['kit'],
+  results: readonly Result[],
+): Grade => ({
+  schema: 'murmuration/grade/1',
+  kit,
+  ...(terms.class !== undefined && { class: terms.class }),
+  student: terms.student,
+  questions: terms.questions,
+  submission: terms.submission,
+  complete: results.every(({ checks }) => checks.every(({ verdict }) => verdict !== 'environment')),
+  ...totalsOf(results),
+  labs: [...results],
+});
+
+/** The results of the labs before their grading has begun. */
+export const ungradedResults = ({ labs, ownSeedOf }: StudentTerms): Promise<Result[]> =>
+  Promise.all(labs.map((lab) => withoutRun(lab, ownSeedOf(lab), 'environment', STOPPED)));
+
 /**
  * Grades the labs one after the other. A lab whose files are still the stubs is not run, because nothing of it is
  * written. An error in grading one lab is recorded in the result of that lab.
  */
 export const gradeStudent = async (terms: StudentTerms): Promise<Grade> => {
-  const { labs, folderOf, ownSeedOf, children, sandbox, onChange, student, questions, submission } =
-    terms;
+  const { labs, folderOf, ownSeedOf, children, sandbox, onChange } = terms;
   const kit = await kitHere();
-  const results = await Promise.all(
-    labs.map((lab) => withoutRun(lab, ownSeedOf(lab), 'environment', STOPPED)),
-  );
-  const current = (): Grade => ({
-    schema: 'murmuration/grade/1',
-    kit,
-    ...(terms.class !== undefined && { class: terms.class }),
-    student,
-    questions,
-    submission,
-    complete: results.every(({ checks }) =>
-      checks.every(({ verdict }) => verdict !== 'environment'),
-    ),
-    ...totalsOf(results),
-    labs: [...results],
-  });
+  const results = await ungradedResults(terms);
+  const current = (): Grade => gradeWith(terms, kit, results);
 
   const gradeLab = async (lab: Lab, place: number): Promise<Result> => {
     const folder = folderOf(lab);

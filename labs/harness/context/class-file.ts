@@ -29,6 +29,8 @@ export interface ClassFile {
   /** The factors by which the points of single labs are multiplied. */
   readonly weights?: { readonly [lab: string]: number };
   readonly penalty?: Penalty;
+  /** The zone of times that name none, such as those of Moodle's worksheet: `Europe/Berlin`. */
+  readonly timeZone?: string;
 }
 
 export const CLASS_FILE = 'class.json';
@@ -37,6 +39,14 @@ const BYTES_MAX = 10_000;
 
 export const WEIGHT_RANGE = [0.01, 100] as const;
 export const PERCENT_RANGE = [0, 100] as const;
+
+const isTimeZone = (name: string): boolean => {
+  try {
+    return new Temporal.ZonedDateTime(0n, name).timeZoneId !== '';
+  } catch {
+    return false;
+  }
+};
 
 /**
  * Makes the schema, which accepts unknown fields from later versions. Loading zod and making the first schema take
@@ -50,6 +60,7 @@ const createSchema = () => {
     offset: true,
     error: 'expected a time with its zone, such as 2027-03-01T23:59:00+01:00',
   });
+  const zoneError = 'expected the name of a time zone, such as "Europe/Berlin"';
   return z.object({
     schema: z.literal('murmuration/class/1', {
       error: 'expected "murmuration/class/1"; a newer kit may have written the file',
@@ -84,6 +95,7 @@ const createSchema = () => {
         'expected an object such as { "percentPerDay": 10 }',
       )
       .exactOptional(),
+    timeZone: z.string(zoneError).trim().refine(isTimeZone, zoneError).exactOptional(),
   });
 };
 

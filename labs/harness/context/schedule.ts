@@ -63,7 +63,7 @@ export const scheduleLines = (
 export const unreadFieldLines = (name: string): string[] =>
   field(
     'not used',
-    `the field ${JSON.stringify(name)} of ${CLASS_FILE}. Marks follow from labs, due, dates, weights, and penalty with percentPerDay and percentMax.`,
+    `the field ${JSON.stringify(name)} of ${CLASS_FILE}. Marks follow from labs, due, dates, timeZone, weights, and penalty with percentPerDay and percentMax.`,
   );
 
 /** Whether two copies of a class file give these labs the same marks, by default those that count in each. */

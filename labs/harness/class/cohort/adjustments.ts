@@ -5,12 +5,14 @@
 import { capital } from '#reference/terminal/words.ts';
 import type { Lab } from '#labs/catalog.ts';
 import { listed } from '../../context/layout.ts';
+import type { Penalty } from '../../context/schedule-text.ts';
 import { weightOf } from '../../context/schedule.ts';
 import { lateText } from '../formats/told.ts';
 import { grouped } from '../report/grouped.ts';
+import { lateDayOf } from './deadline.ts';
 import { labsOverridden, rounded } from './decisions.ts';
 import type { Entrant, Entrants, Lateness } from './entrants.ts';
-import { latenessOf, penaltyPercentOf } from './lateness.ts';
+import { latenessOf } from './lateness.ts';
 
 export interface Adjustment extends Lateness {
   readonly lab: Lab;
@@ -19,7 +21,14 @@ export interface Adjustment extends Lateness {
   readonly penaltyPercent: number;
 }
 
-export const lessPenalty = (points: number, { penaltyPercent }: Adjustment): number =>
+/** The share of its points that a lab loses, in percent. */
+export const penaltyPercentOf = (lateMinutes: number, penalty: Penalty | undefined): number => {
+  const { percentPerDay = 0, percentMax = 100 } = penalty ?? {};
+  return rounded(Math.min(percentMax, percentPerDay * lateDayOf(lateMinutes)));
+};
+
+/** The points that are left after a penalty. */
+export const lessPenalty = (points: number, penaltyPercent: number): number =>
   rounded((points * (100 - penaltyPercent)) / 100);
 
 /** Returns a student's adjustment for each lab that counts, in the order of the labs. */
@@ -32,7 +41,7 @@ export const adjustmentsOf = (
   return labs.map((lab) => {
     const lateness = latenessOf(entrant, setting, lab);
     const penalty = overridden.includes(lab) ? undefined : classFile?.penalty;
-    const penaltyPercent = penalty ? rounded(penaltyPercentOf(lateness.lateMinutes, penalty)) : 0;
+    const penaltyPercent = penaltyPercentOf(lateness.lateMinutes, penalty);
     return { ...lateness, lab, weight: weightOf(classFile, lab), penaltyPercent };
   });
 };
@@ -65,8 +74,8 @@ export const lateTexts = (all: readonly Adjustment[]): string[] =>
   notesOf(all, (each) => lateTextOf(each, "the student's"));
 
 /**
- * Describes whether the punctual version (from before the deadline) or the later one counts: `lab 02: the punctual
- * version counts, with 100 points, and not the later one, with 80 points`.
+ * Describes which version of a lab counts: `lab 02: the punctual version counts, with 85 points, and not the later one,
+ * with 80 points`.
  */
 export const versionTexts = (all: readonly Adjustment[]): string[] =>
   notesOf(all, ({ versions }) => versions?.text);

@@ -1,7 +1,8 @@
 /** Finds the marks that differ from the last run of `npm run grade cohort`, and explains why they differ. */
 import { capital } from '#reference/terminal/words.ts';
 import { listed } from '../../context/layout.ts';
-import { penaltiesText, weightsText } from './adjustments.ts';
+import { type Adjustment, penaltiesText, weightsText } from './adjustments.ts';
+import { hasLocalTime } from './deadline.ts';
 import { type Change, type GradedStudent, markMaxOf, markOf, whyEmpty } from './graded.ts';
 import { DECISIONS_FILE, hasDecision } from './decisions.ts';
 import type { History, Standing } from './history.ts';
@@ -34,15 +35,11 @@ export const decidedOf = (students: readonly GradedStudent[]): History['decided'
 
 const labsOf = ({ labs }: Result): string => listed(labs.map(({ lab }) => lab));
 
-/**
- * Lists the possible causes of a change in the raw points.
- *
- * @param punctual The labs for which an earlier version counts.
- */
+/** Lists the possible causes of a change in the raw points. */
 const resultCauses = (
   last: Result,
   now: Result,
-  punctual: readonly string[],
+  adjustments: readonly Adjustment[],
 ): readonly string[] => {
   const differing = (fact: 'code' | 'seed'): Result['labs'] =>
     now.labs.filter((lab) =>
@@ -50,12 +47,17 @@ const resultCauses = (
     );
   const hasOtherPoints = last.points !== now.points;
   const changed = differing('code');
-  const restored = changed.map(({ lab }) => lab).filter((lab) => punctual.includes(lab));
+  const versionOf = (number: string) =>
+    adjustments.find(({ lab }) => lab.number === number)?.versions?.counts ?? 'later';
+  const [punctual, earlier] = ['punctual', 'earlier'].map((version) =>
+    listed(changed.map(({ lab }) => lab).filter((lab) => versionOf(lab) === version)),
+  );
   const causes = [
     labsOf(last) !== labsOf(now) &&
       `other labs count, ${labsOf(now)} with ${now.pointsMax} raw points instead of ${labsOf(last)} with ${last.pointsMax}`,
-    changed.some(({ lab, code }) => code !== '' && !punctual.includes(lab)) && 'new work',
-    restored.length > 0 && `the punctual version of lab ${listed(restored)} counts`,
+    changed.some(({ lab, code }) => code !== '' && versionOf(lab) === 'later') && 'new work',
+    punctual !== '' && `the punctual version of lab ${punctual} counts`,
+    earlier !== '' && `an earlier version of lab ${earlier} counts`,
     changed.some(({ code }) => code === '') && 'earlier work is not in this download',
     hasOtherPoints && differing('seed').some(({ code }) => code !== '') && 'other questions',
     hasOtherPoints && last.checks !== now.checks && 'other checks, since the kit has changed',
@@ -87,10 +89,7 @@ const causesOf = (last: Standing, graded: GradedStudent): readonly string[] => {
   const hasOtherLabs = labsOf(result) !== labsOf(now.result);
   if (last.mark === now.mark && !hasOtherPoints && !hasOtherLabs) return decided;
 
-  const punctual = graded.adjustments.flatMap(({ lab, versions }) =>
-    versions?.counts === 'punctual' ? lab.number : [],
-  );
-  const causes = [...resultCauses(result, now.result, punctual), ...decided];
+  const causes = [...resultCauses(result, now.result, graded.adjustments), ...decided];
   const arePointsHidden =
     (last.mark ?? result.points) !== result.points || now.mark !== now.result.points;
   if (hasOtherPoints && arePointsHidden) {
@@ -123,11 +122,26 @@ const scalesOf = (
   return { ...(pointsMax && { pointsMax }), ...(grade && { grade }) };
 };
 
-/** Returns the changes since the last run. The first run has none. */
+/** Names a new time zone as a cause, if it may have changed a penalty or the version that counts. */
+const zoneCauses = (last: Standing, graded: GradedStudent, newZones?: string): string[] => {
+  const now = standingOf(graded);
+  const isAboutTime =
+    (last.penalties ?? '') !== now.penalties || graded.adjustments.some(({ versions }) => versions);
+  return newZones && last.mark !== now.mark && isAboutTime && hasLocalTime(graded)
+    ? [`times without a zone are now read in ${newZones}`]
+    : [];
+};
+
+/**
+ * Returns the changes since the last run. The first run has none.
+ *
+ * @param newZones The time zones of this run, unless the last run is known to have had the same.
+ */
 export const changesSince = (
   lastRun: readonly Standing[],
   students: readonly GradedStudent[],
   layouts: readonly Layout[] = [],
+  newZones?: string,
 ): readonly Change[] => {
   if (lastRun.length === 0) return [];
   const standings = new Map(lastRun.map((standing) => [standing.student, standing]));
@@ -138,7 +152,9 @@ export const changesSince = (
       student: graded.student.name,
       before: last?.mark ?? null,
       after: markOf(graded) ?? null,
-      causes: last ? causesOf(last, graded) : ['new in the class'],
+      causes: last
+        ? [...causesOf(last, graded), ...zoneCauses(last, graded, newZones)]
+        : ['new in the class'],
       ...(last && scalesOf(last, graded, layouts)),
     };
   });

@@ -11,10 +11,12 @@ import { unreadFieldLines } from '../../context/schedule.ts';
 import { findSandbox, SANDBOX_LIMITS } from '../../grading/node/sandbox.ts';
 import type { Command } from '../command.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
+import { grouped } from '../report/grouped.ts';
 import { changesSince, decidedOf } from './changes.ts';
+import { zonesText } from './deadline.ts';
 import { DECISIONS_FILE, offerDecisions, readDecisions } from './decisions.ts';
-import { takeAll } from './entrants.ts';
-import { type Flag, strayText } from './flags.ts';
+import { takeAll, withoutEarlyLabs } from './entrants.ts';
+import { type Flag, similarFlags, strayText } from './flags.ts';
 import {
   type Cohort,
   type GradedStudent,
@@ -32,17 +34,18 @@ import {
   openLines,
   progressLine,
   unusedLines,
+  waitingLines,
   whyNoTimes,
+  zoneLines,
 } from './lines.ts';
-import { keptByEarlierRelease } from './punctual/earlier-release.ts';
-import { withPunctualVersions } from './punctual/find.ts';
-import { keepPunctual } from './punctual/kept.ts';
+import { withReadings } from './readings.ts';
 import { checkReport, writeReport } from './report.ts';
 import { readRequest, type CohortRequest, optionSpec } from './request.ts';
 import { gradeAll } from './run.ts';
 import { checkTimesReadable } from './unknown-worksheet.ts';
 import { emptyLabLines, uploadLines } from './upload/lines.ts';
 import {
+  emptyUploadOf,
   layoutsFor,
   type Upload,
   uploadOf,
@@ -50,6 +53,9 @@ import {
   writtenAfter,
   writtenBefore,
 } from './upload/upload.ts';
+import { keptBefore } from './versions/earlier-release.ts';
+import { withCandidates } from './versions/find.ts';
+import { keepVersions } from './versions/kept.ts';
 
 const marksOf = (out: string, { students, strays = [], changes = [] }: Cohort) => ({
   report: path.join(out, 'index.html'),
@@ -76,7 +82,8 @@ const readClass = async (request: CohortRequest) => {
   const taken = await takeAll(request, temporaryFolder());
   const students = taken.entrants.map(({ student }) => student);
   const names = students.map(({ name }) => name);
-  const decisions = await readDecisions(out, students, taken.labs, taken.classFile);
+  const { labs } = withoutEarlyLabs(taken);
+  const decisions = await readDecisions(out, students, labs, taken.classFile, taken.earlyLabs);
   const entrants = {
     ...taken,
     entrants: taken.entrants.map((each) => ({
@@ -84,14 +91,14 @@ const readClass = async (request: CohortRequest) => {
       decisions: decisions.of.get(each.student) ?? [],
     })),
   };
-  const layouts = layoutsFor(out, platform, entrants);
+  const counting = withoutEarlyLabs(entrants);
+  const layouts = layoutsFor(out, platform, counting);
   checkReport(out, names);
   const history = readHistory(out);
   const lastRun = await readLastRun(out, names, history);
-  checkDecisionsFit(lastRun, entrants);
-  const written = history?.written ?? layouts.flatMap((each) => writtenBefore(out, each, entrants));
-  const before = { labs: taken.labs.map(({ number }) => number), written, decided: [], lastRun };
-  return { entrants, decisions, layouts, before, kept: history?.punctual };
+  checkDecisionsFit(lastRun, counting, request.areLabsKept);
+  const written = history?.written ?? layouts.flatMap((each) => writtenBefore(out, each, counting));
+  return { entrants, decisions, layouts, history, lastRun, written };
 };
 
 /** The same student, with flags for what the uploads have found on the platform. */
@@ -105,22 +112,45 @@ const withPlatformFlags = (graded: GradedStudent, uploads: readonly Upload[]): G
   return { ...graded, flags: [...graded.flags, ...flags] };
 };
 
+/** Compares the programs, and returns the findings and the students with flags for them. */
+const compared = async (labs: Cohort['labs'], students: Cohort['students']) => {
+  // The import is lazy, because this module loads a compiler, which `help` does not need.
+  const { sameText } = await import('../report/same-text.ts');
+  const groups = await sameText({ labs, students });
+  const groupsOf = grouped(groups, (group) => group.students);
+  const flagged = students.map((each) => ({
+    ...each,
+    flags: [...each.flags, ...similarFlags(each, groupsOf.get(each) ?? [])],
+  }));
+  return { groups, students: flagged };
+};
+
 const run: Command['run'] = async (args, { places, note, say }) => {
   const request = await readRequest(args, places);
-  const { out, classFile, withSemicolon } = request;
-  const { entrants: taken, decisions, layouts, kept, ...read } = await readClass(request);
+  const { out, classFile, withSemicolon, areLabsNamed = false } = request;
+  const { decisions, layouts, history, lastRun, ...read } = await readClass(request);
   mkdirSync(path.join(out, 'students'), { recursive: true });
-  const punctual = keepPunctual(out, taken, kept ?? (await keptByEarlierRelease(out, taken)));
-  const before = { ...read.before, punctual };
+  const { entrants: taken, readings } = await withReadings(read.entrants, history?.readings ?? []);
+  const kept = keepVersions(out, taken, await keptBefore(out, taken, history));
+  const lasting = { labs: taken.labs.map(({ number }) => number), areLabsNamed, ...kept, readings };
+  const before = {
+    ...lasting,
+    ...(history?.zones && { zones: history.zones }),
+    written: read.written,
+    decided: [],
+    lastRun,
+  };
   writeHistory(out, before);
   offerDecisions(out, withSemicolon);
-  const entrants = await withPunctualVersions(taken, punctual, out, temporaryFolder());
-  for (const line of beginningLines(request, entrants)) note(line);
+  const records = [...kept.punctual, ...kept.late];
+  const entrants = await withCandidates(taken, records, out, temporaryFolder());
+  const counting = withoutEarlyLabs(entrants);
+  for (const line of beginningLines(request, counting)) note(line);
 
   const sandbox = await findSandbox();
   note(`students' code ${SANDBOX_LIMITS}`);
   const replaced: string[] = [];
-  const students = await gradeAll(entrants, {
+  const results = await gradeAll(entrants, {
     sandbox,
     out,
     onKept(count) {
@@ -129,12 +159,17 @@ const run: Command['run'] = async (args, { places, note, say }) => {
     onGraded: (progress) => note(progressLine(progress)),
     onReplaced: (file) => replaced.push(file),
   });
-  const uploads = layouts.map((layout) => uploadOf(layout, students, before.written));
+  const { groups, students } = await compared(counting.labs, results);
+  const uploads = layouts.map((layout) =>
+    entrants.isPreview ? emptyUploadOf(layout, students) : uploadOf(layout, students, read.written),
+  );
+  const zones = zonesText(classFile, entrants.labs);
   const graded: Cohort = {
     ...(classFile && { class: classFile }),
-    labs: entrants.labs,
+    labs: counting.labs,
+    earlyLabs: entrants.earlyLabs ?? [],
     students: students.map((each) => withPlatformFlags(each, uploads)),
-    changes: changesSince(before.lastRun, students, layouts),
+    changes: changesSince(lastRun, students, layouts, zones === history?.zones ? undefined : zones),
     strays: entrants.strays.map((claim) => ({
       file: claim.delivery.files[0]!,
       text: strayText(claim),
@@ -142,20 +177,23 @@ const run: Command['run'] = async (args, { places, note, say }) => {
     withSemicolon,
   };
   // A grade is written to `history.json` before it is written to a file that can be uploaded.
-  const written = writtenAfter(before.written, uploads);
+  const written = writtenAfter(read.written, uploads);
   writeHistory(out, { ...before, written });
-  replaced.push(...(await writeReport(out, graded)));
+  replaced.push(...(await writeReport(out, graded, groups)));
   for (const upload of uploads) replaced.push(...(await writeUpload(out, upload)));
 
   const pathOf = (file: string): string => shown(places, path.join(out, file));
+  const offered = entrants.isPreview ? [] : uploads;
   const lines = [
     ...request.unreadFields.flatMap(unreadFieldLines),
-    ...unusedLines(request, entrants, decisions, pathOf(DECISIONS_FILE)),
+    ...unusedLines(request, counting, decisions, pathOf(DECISIONS_FILE)),
     ...leftOutLines(request, entrants),
-    ...openLines(graded, whyNoTimes(entrants)),
+    ...waitingLines(entrants),
+    ...zoneLines(counting),
+    ...openLines(graded, whyNoTimes(counting)),
     ...changeLines(graded),
-    ...uploads.flatMap((upload) => uploadLines(upload, graded, pathOf, before.written.length > 0)),
-    ...(uploads.length > 0 ? emptyLabLines(graded, args) : []),
+    ...offered.flatMap((upload) => uploadLines(upload, graded, pathOf, read.written.length > 0)),
+    ...(offered.length > 0 ? emptyLabLines(graded, args) : []),
   ];
   const result = { ...marksOf(out, graded), replaced: replaced.length > 0 };
   if (request.json) {
@@ -171,7 +209,7 @@ const run: Command['run'] = async (args, { places, note, say }) => {
     );
   }
   // The marks of the last run are removed from `history.json` only after the differences are printed.
-  writeHistory(out, { labs: before.labs, punctual, written, decided: decidedOf(students) });
+  writeHistory(out, { ...lasting, zones, written, decided: decidedOf(students) });
   return EXIT.ok;
 };
 

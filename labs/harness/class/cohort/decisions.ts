@@ -36,7 +36,7 @@ export interface Decision {
   readonly points?: number;
   /** Whether the row gives the maximum too, as in `12 of 15`. */
   readonly hasScale: boolean;
-  /** The extended deadline for these labs, in ISO 8601. */
+  /** The extended deadline for these labs, in ISO 8601. It has an offset only if the row gives one. */
   readonly due?: string;
   /** The row in words. Only the teacher reads it, because the reason may name other students. */
   readonly text: string;
@@ -164,7 +164,8 @@ const decisionsIn = async (
   text: string,
   students: readonly Listed[],
   labs: readonly Lab[],
-  classFile?: ClassFile,
+  classFile: ClassFile | undefined,
+  earlyLabs: readonly Lab[],
 ): Promise<Decisions> => {
   const of = new Map<Listed, readonly Decision[]>();
   if (visible(text) === '') return { of, unused: [] };
@@ -184,9 +185,11 @@ const decisionsIn = async (
         visible(cellOf({ ...table, columns }, cells, column)),
       );
       const decision = await decisionIn(line, rest, labs, classFile);
-      const other = decision.labs.find((lab) => !labs.includes(lab));
-      if (other) {
-        unused.push(`line ${line} of ${DECISIONS_FILE}: lab ${other.number} does not count`);
+      const others = decision.labs.filter((lab) => !labs.includes(lab));
+      const foreign = others.find((lab) => !earlyLabs.includes(lab));
+      if (foreign || others.length === decision.labs.length) {
+        const why = `lab ${(foreign ?? others[0]!).number} does not count${foreign ? '' : ' yet'}`;
+        unused.push(`line ${line} of ${DECISIONS_FILE}: ${why}`);
         continue;
       }
       for (const student of find(name)) {
@@ -206,17 +209,19 @@ const decisionsIn = async (
  * Reads the decisions in a folder of marks. Throws Fault `usage` with the line number if a row is unclear.
  *
  * @param labs The labs that count.
+ * @param earlyLabs The labs that will count after their dates.
  */
 export const readDecisions = async (
   out: string,
   students: readonly Listed[],
   labs: readonly Lab[],
   classFile?: ClassFile,
+  earlyLabs: readonly Lab[] = [],
 ): Promise<Decisions> => {
   const file = path.join(out, DECISIONS_FILE);
   try {
     const text = existsSync(file) ? await readTableText(file) : '';
-    const { of, unused } = await decisionsIn(text, students, labs, classFile);
+    const { of, unused } = await decisionsIn(text, students, labs, classFile, earlyLabs);
     const copies = (existsSync(out) ? readdirSync(out) : [])
       .filter((name) => name !== DECISIONS_FILE && SAVED_AS.test(name))
       .map((name) => `${name}. Save it as ${DECISIONS_FILE}, in the format "CSV UTF-8"`);

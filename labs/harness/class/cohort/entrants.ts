@@ -6,15 +6,19 @@ import path from 'node:path';
 import { Fault } from '#contracts/faults.ts';
 import { LABS, type Lab } from '#labs/catalog.ts';
 import { type ClassFile, isOfClass } from '#labs/harness/context/class-file.ts';
+import { dueOf } from '../../context/schedule.ts';
 import { labsOfClass } from '../labs.ts';
 import { NAME_DAMAGED } from '../submissions/contents.ts';
 import { ARCHIVE } from '../submissions/layout.ts';
 import { isWritten, type Taken, takeSubmission } from '../submissions/submission.ts';
 import { type TakenFiles, takeFiles } from '../submissions/take-files.ts';
+import { isPending } from './deadline.ts';
 import type { Decision } from './decisions.ts';
+import type { Reading } from './history.ts';
 import type { Listed } from './list.ts';
 import { deliveriesIn, type Delivery, type Folder, onlyArchiveIn } from './owners/download.ts';
 import { type Claim, type Opened, type Owner, type Owners, ownersOf } from './owners/owners.ts';
+import type { WerePartners } from './owners/teams.ts';
 
 /** The download and the settings of a class, before any submission is opened. */
 export interface Download {
@@ -26,6 +30,9 @@ export interface Download {
   readonly labs: readonly Lab[] | undefined;
   /** Whether the labs come from an earlier run, because the teacher named none. */
   readonly areLabsKept?: boolean;
+  /** Whether the teacher named the labs, in this run or in an earlier one. They then count before their dates too. */
+  readonly areLabsNamed?: boolean;
+  readonly werePartners?: WerePartners;
   /** The class list. If it is undefined, the students are derived from the submissions. */
   readonly list: readonly Listed[] | undefined;
   readonly classFile: ClassFile | undefined;
@@ -37,43 +44,67 @@ export interface Lateness {
   readonly lateMinutes: number;
   /** The time of the commit in ISO 8601, if a commit decided the lateness. */
   readonly commitTime?: string;
-  /**
-   * Which version counts, and a text about both. It is set if a punctual version (from before the deadline) and a later
-   * one were compared.
-   */
-  readonly versions?: { readonly counts: 'punctual' | 'later'; readonly text: string };
-  /** Why its punctual version cannot be graded. It may be the better one, so the lab has no mark. */
+  /** Which version counts, and a text about it. It is set if the student has handed in several. */
+  readonly versions?: { readonly counts: 'punctual' | 'earlier' | 'later'; readonly text: string };
+  /** Why an earlier version cannot be graded. It may be the best one, so the lab has no mark. */
   readonly whyUncompared?: string;
+  /** Why the commit time is not believed. The lab then has no mark. */
+  readonly backdated?: string;
   /** Why the lab may be later than `lateMinutes` says. */
   readonly doubt?: string;
   /** Whether the times are known, so that the platform's flag for late work adds nothing. */
   readonly isOverruled?: boolean;
 }
 
-/** The files of one lab that came in time. */
-export interface PunctualVersion extends TakenFiles {
-  readonly commitTime?: string;
+/** A version of one lab that may count in place of the one that was handed in last. */
+export interface Candidate {
+  readonly lateness: Lateness;
+  /** Its files, or the reason why they cannot be read. */
+  readonly taken: TakenFiles | string;
 }
 
 /** A student with the files that are graded. */
 export interface Entrant extends Owner {
   readonly taken: Taken;
   readonly decisions?: readonly Decision[];
-  /**
-   * The lateness of each lab after the search for punctual versions. It replaces the lateness that the times alone
-   * give.
-   */
+  /** For each lab, what the first run after its deadline found in the student's repositories. */
+  readonly readings?: ReadonlyMap<Lab, Reading>;
+  /** The lateness of each lab after the search for earlier versions. It replaces the lateness that the times give. */
   readonly lateness?: ReadonlyMap<Lab, Lateness>;
-  /** The last punctual version of each lab whose files have changed since. */
-  readonly punctual?: ReadonlyMap<Lab, PunctualVersion>;
+  /** The earlier versions of each lab whose files differ from the present ones. */
+  readonly candidates?: ReadonlyMap<Lab, readonly Candidate[]>;
 }
 
 export interface Entrants extends Omit<Owners, 'owners'>, Pick<Download, 'classFile'> {
   readonly entrants: readonly Entrant[];
+  /** The labs that are graded. */
   readonly labs: readonly Lab[];
+  /** Those of `labs` that do not count, because their dates have not come. */
+  readonly earlyLabs?: readonly Lab[];
+  /** Whether no lab is due yet. All of them then count in the report, and nothing goes to a platform. */
+  readonly isPreview?: boolean;
   /** The labs that would count in a new folder, and do not count in this one. */
   readonly labsLeftOut?: readonly Lab[];
 }
+
+/** The same class with only the labs that count now. */
+export const withoutEarlyLabs = (all: Entrants): Entrants => ({
+  ...all,
+  labs: all.labs.filter((lab) => !all.earlyLabs?.includes(lab)),
+});
+
+/**
+ * Finds the labs that wait for their dates. A worksheet of Moodle belongs to one assignment, so with a single lab it
+ * names that lab.
+ */
+const waitingOf = (
+  labs: readonly Lab[],
+  { classFile, areLabsNamed, list }: Download,
+): Pick<Entrants, 'earlyLabs' | 'isPreview'> => {
+  if (areLabsNamed || (labs.length === 1 && list?.[0]?.worksheet)) return {};
+  const earlyLabs = labs.filter((lab) => isPending(dueOf(classFile, lab)));
+  return earlyLabs.length === labs.length ? { isPreview: true } : { earlyLabs };
+};
 
 const opened = (delivery: Delivery, taken: TakenFiles, labs: readonly Lab[]): Opened => {
   const filesOf = (lab: Lab): string =>
@@ -111,7 +142,7 @@ const explainedOwners = (deliveries: readonly Opened[], request: Download): Owne
     return cause ? { ...claim, remark: `${claim.remark}; ${cause}` } : claim;
   };
   try {
-    const found = ownersOf(deliveries, request.list, request.classFile);
+    const found = ownersOf(deliveries, request.list, request.classFile, request.werePartners);
     const owners = found.owners.map((each) => ({
       ...each,
       own: each.own.map(explained),
@@ -160,5 +191,5 @@ export const takeAll = async (request: Download, into: string): Promise<Entrants
     const uploads = owner.own.flatMap(({ delivery }) => delivery.uploads);
     entrants.push({ ...owner, taken: await takeSubmission(uploads, nextFolder(), labs) });
   }
-  return { entrants, labs, labsLeftOut, strays, roster, classFile };
+  return { entrants, labs, ...waitingOf(labs, request), labsLeftOut, strays, roster, classFile };
 };

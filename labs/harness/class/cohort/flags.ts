@@ -5,15 +5,15 @@
 import type { Lab } from '#labs/catalog.ts';
 import { isOfClass } from '#labs/harness/context/class-file.ts';
 import { listed } from '../../context/layout.ts';
-import { hasMarkingRules } from '../../context/schedule.ts';
+import { dueOf } from '../../context/schedule.ts';
 import { hasBrokenAnswers, hasTimedOut, needsNewerNode } from '../../grading/result.ts';
 import type { Grade } from '../document.ts';
 import { grouped } from '../report/grouped.ts';
-import { isWritten } from '../submissions/submission.ts';
+import type { SameText } from '../report/same-text.ts';
 import { adjustmentsOf, doubtTexts, lateTexts, versionTexts } from './adjustments.ts';
+import { deadlineOf, extensionOf, isPending, minutesAfter } from './deadline.ts';
 import { DECISIONS_FILE, labsOverridden } from './decisions.ts';
 import type { Entrant, Entrants } from './entrants.ts';
-import { extensionOf } from './lateness.ts';
 import { namesToType } from './owners/download.ts';
 import type { Claim } from './owners/owners.ts';
 import { askedOtherwise, otherQuestionsNote, REOPENED } from './terms.ts';
@@ -28,10 +28,13 @@ export interface Flag {
     | 'answers'
     | 'questions'
     | 'same seed'
+    | 'similar'
+    | 'early'
     | 'late'
     | 'time'
     | 'status'
     | 'decision'
+    | 'team'
     | 'platform';
   readonly text: string;
   /** The labs that have no mark because of this flag. */
@@ -162,14 +165,14 @@ const questionFlags = (entrant: Entrant, entrants: Entrants, grade: Grade): Flag
 };
 
 /** Returns a note if a platform has marked the work as late without giving a time. */
-const markedLate = (entrant: Entrant, labs: readonly Lab[]): string[] => {
+const markedLate = (entrant: Entrant, { labs, classFile }: Entrants): string[] => {
   const { student, own } = entrant;
   const marked = own.find(({ delivery }) => delivery.isLate);
   if (!(student.late ?? marked)) return [];
   const where = student.late
     ? `in the list: ${student.late}`
     : `by ${marked?.sender.platform ?? 'the platform'}`;
-  const isExtended = student.due ?? labs.some((lab) => extensionOf(entrant, lab));
+  const isExtended = student.due ?? labs.some((lab) => extensionOf(entrant, classFile, lab));
   const doubt = isExtended ? ', and no time shows whether the extension covers that' : '';
   return [`marked as late ${where}${doubt}`];
 };
@@ -178,19 +181,23 @@ const lateFlags = (entrant: Entrant, entrants: Entrants): Flag[] => {
   const adjustments = adjustmentsOf(entrant, entrants);
   const late = lateTexts(adjustments);
   const isKnown = late.length > 0 || adjustments.every(({ isOverruled }) => isOverruled);
-  const texts = isKnown ? late : markedLate(entrant, entrants.labs);
+  const texts = isKnown ? late : markedLate(entrant, entrants);
   return [
     ...[...texts, ...versionTexts(adjustments)].map((text): Flag => ({ kind: 'late', text })),
     ...doubtTexts(adjustments).map((text): Flag => ({ kind: 'time', text })),
     ...adjustments.flatMap(({ lab, whyUncompared }): Flag[] => {
-      const text = `the punctual version of lab ${lab.number} cannot be graded: ${whyUncompared}. Restore it, or write the lab's points into ${DECISIONS_FILE}`;
+      const text = `an earlier version of lab ${lab.number} cannot be graded: ${whyUncompared}. Restore it, or write the lab's points into ${DECISIONS_FILE}`;
       return whyUncompared ? [{ kind: 'files', text, empties: [lab] }] : [];
+    }),
+    ...adjustments.flatMap(({ lab, backdated }): Flag[] => {
+      const text = `lab ${lab.number}: ${backdated}. To believe the commit, write the lab's date into the column "due" of ${DECISIONS_FILE}. Otherwise fill in "points"`;
+      return backdated ? [{ kind: 'time', text, empties: [lab] }] : [];
     }),
   ];
 };
 
-/** Flags Moodle's status and any extension. Work that may still arrive gets an empty mark instead of a 0. */
-const statusFlags = (entrant: Entrant, { labs, classFile }: Entrants): Flag[] => {
+/** Flags Moodle's status and deadlines that have not come. Work that may still arrive gets an empty mark instead of a 0. */
+const statusFlags = (entrant: Entrant, { labs, classFile }: Entrants, grade: Grade): Flag[] => {
   const { status, state, extension, isOverdue } = entrant.student.worksheet ?? {};
   const hasWork = entrant.own.length > 0;
   const flags: Flag[] = [];
@@ -204,15 +211,69 @@ const statusFlags = (entrant: Entrant, { labs, classFile }: Entrants): Flag[] =>
   if (state === 'none' && hasWork) flag('the worksheet shows no submission, but files are graded');
   if (status && !state) flag(`the kit does not know Moodle's status "${status}"`);
   if (extension) flag(extension, !isOverdue);
-  // During a term, a student's repository exists before the work on a lab has begun.
-  const isMissing = (lab: Lab): boolean =>
-    hasMarkingRules(classFile) && !isWritten(entrant.taken.submission, lab);
-  const extended = labs.filter((lab) => Date.parse(extensionOf(entrant, lab) ?? '') > Date.now());
-  const empties = hasWork ? extended.filter(isMissing) : labs;
-  if (extended.length > 0 && empties.length > 0)
-    flags.push({ kind: 'status', text: 'the extension has not ended', empties });
-  return flags;
+  if (flags.some(({ empties }) => empties?.length)) return flags;
+  const open = labs.filter(
+    (lab, place) =>
+      isPending(deadlineOf(entrant, classFile, lab)) && grade.labs[place]!.points === 0,
+  );
+  const byText = grouped(open, (lab) => [
+    isPending(dueOf(classFile, lab))
+      ? `lab ${lab.number} has no points, and is not due yet`
+      : 'the extension has not ended',
+  ]);
+  return [
+    ...flags,
+    ...[...byText].map(([text, empties]): Flag => ({ kind: 'status', text, empties })),
+  ];
 };
+
+/** Flags an override or extension that the other members of a student's team do not have. */
+const teamFlags = (entrant: Entrant, team: readonly Entrant[], all: Entrants): Flag[] => {
+  const overridden = ({ decisions = [] }: Entrant): readonly Lab[] =>
+    decisions.flatMap(labsOverridden);
+  const hasLessTime = (other: Entrant, lab: Lab): boolean => {
+    const [own, theirs] = [entrant, other].map((each) => deadlineOf(each, all.classFile, lab));
+    return own !== undefined && minutesAfter(theirs, own) > 0;
+  };
+  const lacking = {
+    override: team.filter((other) =>
+      overridden(entrant).some((lab) => !overridden(other).includes(lab)),
+    ),
+    extension: team.filter((other) => all.labs.some((lab) => hasLessTime(other, lab))),
+  };
+  return Object.entries(lacking)
+    .filter(([, others]) => others.length > 0)
+    .map(([decision, others]) => ({
+      kind: 'team',
+      text: `the ${decision} does not apply to ${listed(others.map(({ student }) => student.name))} of the same team. If it should, give each member a row in ${DECISIONS_FILE}`,
+    }));
+};
+
+/** Flags work on labs that do not count before their dates. */
+export const earlyFlags = (earlyPoints: ReadonlyMap<Lab, number>): Flag[] =>
+  [...earlyPoints].map(([{ number }, points]) => ({
+    kind: 'early',
+    text: `lab ${number} has ${points} points so far, and counts after its date`,
+  }));
+
+/**
+ * Flags a program with the structure of one of the kit's, or of a student's outside the team. The points stay, because
+ * similarity proves nothing.
+ *
+ * @param groups The findings that name this student.
+ */
+export const similarFlags = ({ student, partners }: Entrant, groups: readonly SameText[]): Flag[] =>
+  groups.flatMap(({ lab, students, kit, share, answers }) => {
+    const others = students
+      .map((other) => other.student)
+      .filter((other) => other !== student && !partners.includes(other));
+    if (answers !== undefined || (kit === undefined && others.length === 0)) return [];
+    const original = kit
+      ? `the kit's ${kit}`
+      : `the work of ${few(others.map(({ name }) => name))}`;
+    const text = `lab ${lab.number} has the same structure as ${original} (${Math.round(100 * share)}%)`;
+    return [{ kind: 'similar', text }];
+  });
 
 /** Applies the teacher's decisions to the flags: a lab whose points the teacher has set always has a mark. */
 const decided = ({ decisions = [] }: Entrant, flags: readonly Flag[]): readonly Flag[] => {
@@ -244,9 +305,13 @@ export const flagsIn = (
       ? [{ kind: 'same seed', text: `the same seed.txt as ${few(names)}` }]
       : [];
   };
+  const byStudent = new Map(entrants.entrants.map((each) => [each.student, each]));
+  const teamOf = ({ partners }: Entrant): readonly Entrant[] =>
+    partners.map((partner) => byStudent.get(partner)!);
   return (entrant, grade) =>
     decided(entrant, [
-      ...statusFlags(entrant, entrants),
+      ...teamFlags(entrant, teamOf(entrant), entrants),
+      ...statusFlags(entrant, entrants, grade),
       ...ownerFlags(entrant, labs),
       ...fileFlags(entrant, labs),
       ...graderFlags(grade, labs),

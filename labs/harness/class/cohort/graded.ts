@@ -20,6 +20,8 @@ export interface GradedStudent extends Entrant, Pick<Taken, 'folderOf' | 'report
   /** One adjustment for each lab of `grade`. */
   readonly adjustments: readonly Adjustment[];
   readonly flags: readonly Flag[];
+  /** The raw points of each lab that the student has begun, and that does not count before its date. */
+  readonly earlyPoints?: ReadonlyMap<Lab, number>;
 }
 
 /** Whether the teacher has set some of a student's points. */
@@ -35,7 +37,7 @@ const weightedSum = ({ adjustments }: GradedStudent, valueAt: (place: number) =>
 const pointsAt = (graded: GradedStudent, place: number): number => {
   const adjustment = graded.adjustments[place]!;
   const override = graded.decisions?.find((each) => labsOverridden(each).includes(adjustment.lab));
-  if (!override) return lessPenalty(graded.grade.labs[place]!.points, adjustment);
+  if (!override) return lessPenalty(graded.grade.labs[place]!.points, adjustment.penaltyPercent);
   return (
     override.points! / (override.namesLabs ? override.labs.length : weightedSum(graded, () => 1))
   );
@@ -141,7 +143,10 @@ export interface Change {
 export interface Cohort {
   /** The class file, if there is one. */
   readonly class?: ClassFile;
+  /** The labs that count. */
   readonly labs: readonly Lab[];
+  /** The labs that will count after their dates. */
+  readonly earlyLabs?: readonly Lab[];
   /** The students, sorted by name. */
   readonly students: readonly GradedStudent[];
   /** Submissions without a student: a file or folder of each, and a sentence with the reason. */

@@ -50,19 +50,39 @@ const kept = z.object({
   /** Hashes of what the student wrote: for this lab, and for all labs of that run. */
   code: z.hex(),
   upload: z.hex(),
-  /** When the version arrived, and the deadline that it met. Each is missing if it is not known. */
+  /** When the version arrived, and its deadline at that run. Each is missing if it is not known. */
   time: z.string().exactOptional(),
   due: z.string().exactOptional(),
+  /** How late it was at that run. It is missing for a punctual version. */
+  lateMinutes: z.int().positive().exactOptional(),
   /** The evidence for whose work it is: each submission with its sender, and the text of its seed.txt. */
   from: z.array(z.object({ file: z.string(), account: z.string() })),
   seed: z.string().exactOptional(),
 });
 
+const reading = z.object({
+  student: z.string(),
+  /** The names of the student's repositories in the download. */
+  from: z.string(),
+  /** The time of the run. */
+  time: z.string(),
+  /** The labs whose deadlines had passed, each with the student's extensions in the table of decisions. */
+  labs: z.record(z.string(), z.string()),
+  /** For the hash of each text in the repositories, the time of its first commit. */
+  blobs: z.record(z.string(), z.string()),
+});
+
 const history = z.object({
   schema: z.literal(HISTORY_SCHEMA),
-  /** The labs that count in this folder. Earlier releases wrote neither `labs` nor `punctual`. */
+  /** The labs of this folder. A history of an earlier release may lack this field and the next five. */
   labs: z.array(z.string()).exactOptional(),
+  /** Whether the teacher named these labs, so that they count before their dates too. */
+  areLabsNamed: z.boolean().exactOptional(),
+  /** The zones in which the last run read times that name none. */
+  zones: z.string().exactOptional(),
   punctual: z.array(kept).exactOptional(),
+  late: z.array(kept).exactOptional(),
+  readings: z.array(reading).exactOptional(),
   written: z.array(written),
   /** The decisions, weights and penalties that the last run applied. */
   decided: z.array(standing.omit({ mark: true, markMax: true, result: true })),
@@ -74,8 +94,10 @@ const history = z.object({
 export type Written = z.infer<typeof written>;
 /** A student's mark after a run, with its causes. */
 export type Standing = z.infer<typeof standing>;
-/** The last version of a student's lab that a run found to be punctual (handed in before the deadline). */
+/** A version of a student's lab that a run has copied: the last punctual one, or a late one. */
 export type Kept = z.infer<typeof kept>;
+/** What a student's repositories held at the first run after a deadline. */
+export type Reading = z.infer<typeof reading>;
 export type History = z.infer<typeof history>;
 
 /**

@@ -9,7 +9,7 @@ import { Fault } from '#contracts/faults.ts';
 import { printWarning } from '#reference/terminal/print.ts';
 import { allLabs } from '#labs/catalog.ts';
 import { keepSeed, SEED_FILE } from '../../context/seed.ts';
-import type { Grade } from '../document.ts';
+import type { Grade, Submission } from '../document.ts';
 import { isStub } from '../submissions/stubs.ts';
 import { seedAsked, type Terms } from './terms.ts';
 
@@ -18,10 +18,10 @@ const hashOf = (text: string | Buffer): string => createHash('sha256').update(te
 /**
  * Removes the copy that an earlier run made. Throws Fault `usage` if the teacher has changed a file of it.
  *
- * @param graded The result of that run, and the submissions that this run grades.
+ * @param graded The files of that run's result, and those of each version in this run.
  */
-export const removeKept = (folder: string, graded: readonly Pick<Grade, 'submission'>[]): void => {
-  const known = new Set(graded.flatMap(({ submission }) => Object.values(submission.files)));
+export const removeKept = (folder: string, graded: readonly Submission['files'][]): void => {
+  const known = new Set(graded.flatMap((files) => Object.values(files)));
   const labs = allLabs().filter(({ name }) => existsSync(path.join(folder, name)));
   for (const lab of labs) {
     const copy = path.join(folder, lab.name);

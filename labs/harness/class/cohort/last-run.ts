@@ -15,6 +15,7 @@ import { DECISIONS_FILE, hasDecision } from './decisions.ts';
 import type { Entrants } from './entrants.ts';
 import { folderNameOf } from './graded.ts';
 import { type History, readHistory, type Standing } from './history.ts';
+import type { WerePartners } from './owners/teams.ts';
 
 export const gradeFileOf = (out: string, student: string): string =>
   path.join(out, 'students', folderNameOf(student), 'grade.json');
@@ -75,6 +76,20 @@ export const marksIn = async (out: string): Promise<Marks | undefined> => {
   }
 };
 
+/** The partners that the notes of a row name, such as `ben and cleo`. The text is empty if there are none. */
+export const partnersIn = (row: MarksRow): string =>
+  /^handed in with ([^;]+)/.exec(row('notes'))?.[1] ?? '';
+
+/** Reads who was graded as a team in the last run. */
+export const teamsOfFolder = async (out: string): Promise<WerePartners> => {
+  const rows = (await marksIn(out))?.rows;
+  const separated = (names: string): string => `, ${names.replaceAll(' and ', ', ')}, `;
+  return (student, other) => {
+    const row = rows?.get(student.name);
+    return row !== undefined && separated(partnersIn(row)).includes(separated(other.name));
+  };
+};
+
 /** Parses a number. An empty cell gives null. */
 const numberIn = (cell: string): number | null => {
   const value = Number.parseFloat(cell.replace(',', '.'));
@@ -127,10 +142,16 @@ export const labsOfFolder = async (out: string): Promise<readonly Lab[] | undefi
   return numbers && labsNamed(...numbers);
 };
 
-/** Throws Fault `usage` if a decision about "all labs" would now apply to other labs or weights than it was made for. */
+/**
+ * Throws Fault `usage` if a decision about "all labs" would now apply to other labs or weights than it was made for.
+ *
+ * @param areLabsKept Whether the folder has the labs of the last run. An extension then also holds for a lab that has
+ * become due since.
+ */
 export const checkDecisionsFit = (
   lastRun: readonly Standing[],
   { entrants, labs, classFile }: Entrants,
+  areLabsKept = false,
 ): void => {
   const standings = new Map(lastRun.map((standing) => [standing.student, standing]));
   const now = labs.map(({ number }) => number);
@@ -139,7 +160,10 @@ export const checkDecisionsFit = (
     const last = standings.get(student.name);
     const before = last?.result?.labs.map(({ lab }) => lab) ?? now;
     const old = decisions.filter(
-      ({ namesLabs, text }) => !namesLabs && hasDecision(last?.decisions ?? [], text),
+      ({ namesLabs, points, text }) =>
+        !namesLabs &&
+        (points !== undefined || !areLabsKept) &&
+        hasDecision(last?.decisions ?? [], text),
     );
     if (old[0] && before.join() !== now.join()) {
       throw new Fault(

@@ -1,20 +1,27 @@
 /**
- * Computes how late each lab of a student is, and the penalty, for `npm run grade cohort`. The first available of these
- * times counts: the time in the teacher's list, the platform's time, and the time of the commits of the lab's own
- * files. Lateness that is in doubt costs no points.
+ * Computes how late each lab of a student is, for `npm run grade cohort`. The first available of these times counts:
+ * the time in the teacher's list, the platform's time, and the time of the commits of the lab's own files.
+ * Lateness that is in doubt costs no points.
  */
 import type { Lab } from '#labs/catalog.ts';
-import type { ClassFile } from '../../context/class-file.ts';
-import type { Penalty } from '../../context/schedule-text.ts';
-import { dueOf, hasMarkingRules } from '../../context/schedule.ts';
+import { timeText } from '../../context/schedule-text.ts';
+import { hasMarkingRules } from '../../context/schedule.ts';
 import { lateText } from '../formats/told.ts';
 import type { FilesTime } from '../submissions/commit.ts';
 import { isWritten } from '../submissions/submission.ts';
+import {
+  classTime,
+  DAY_MINUTES,
+  deadlineOf,
+  extensionOf,
+  isInTime,
+  lateDayOf,
+  latest,
+  minutesAfter,
+} from './deadline.ts';
 import type { Entrant, Entrants, Lateness } from './entrants.ts';
+import type { Kept, Reading } from './history.ts';
 import { moodleMinutesLate, moodleTime } from './worksheet.ts';
-
-const MINUTE_MS = 60_000;
-const DAY_MINUTES = 1440;
 
 type Setting = Pick<Entrants, 'labs' | 'classFile'>;
 
@@ -25,63 +32,45 @@ const unknown = (reason: string): Lateness => ({
   doubt: `the time is not known: ${reason}`,
 });
 
-const latest = (times: readonly (string | undefined)[]): string | undefined =>
-  times
-    .filter((time) => time !== undefined)
-    .sort((left, right) => Date.parse(right) - Date.parse(left))[0];
-
-/** Seconds are ignored, so the whole minute of the deadline is in time. */
-const minutesAfter = (due: string | undefined, time: string): number => {
-  const minuteOf = (text: string): number => Math.floor(Date.parse(text) / MINUTE_MS);
-  return due ? Math.max(0, minuteOf(time) - minuteOf(due)) : 0;
-};
-
-export const isInTime = (due: string | undefined, time: string): boolean =>
-  minutesAfter(due, time) === 0;
-
-/** The share of its points that a lab loses, in percent. */
-export const penaltyPercentOf = (
-  lateMinutes: number,
-  { percentPerDay, percentMax = 100 }: Penalty,
-): number => Math.min(percentMax, percentPerDay * Math.ceil(lateMinutes / DAY_MINUTES));
-
-/** The end of a student's longest extension for a lab in the table of decisions. */
-export const extensionOf = ({ decisions = [] }: Entrant, lab: Lab): string | undefined =>
-  latest(decisions.filter(({ labs }) => labs.includes(lab)).map(({ due }) => due));
-
-/**
- * Returns a student's own deadline for a lab. If lateness can cost points, an extension never makes the deadline
- * earlier.
- */
-export const deadlineOf = (
-  entrant: Entrant,
-  classFile: ClassFile | undefined,
-  lab: Lab,
-): string | undefined => {
-  const { student } = entrant;
-  const own = extensionOf(entrant, lab) ?? student.due ?? moodleTime(student.worksheet?.extension);
-  const ofClass = dueOf(classFile, lab);
-  return hasMarkingRules(classFile) ? latest([own, ofClass]) : (own ?? ofClass);
-};
-
 const receivedOf = ({ own }: Entrant): string | undefined =>
   latest(own.map(({ delivery }) => delivery.handedIn));
 
 /** When the platform received the work. */
-const uploadTimeOf = (entrant: Entrant): string | undefined =>
-  receivedOf(entrant) ??
-  (entrant.own.length > 0 ? moodleTime(entrant.student.worksheet?.submitted) : undefined);
+const uploadTimeOf = (entrant: Entrant, { classFile }: Setting, lab: Lab): string | undefined => {
+  const inList = entrant.own.length > 0 ? entrant.student.worksheet?.submitted : undefined;
+  return receivedOf(entrant) ?? classTime(moodleTime(inList), classFile, lab);
+};
 
-const byCommits = (time: FilesTime, due: string | undefined): Lateness => {
+/**
+ * Computes the lateness from the student's commits, and compares it with what an earlier run has read. Work is
+ * backdated if its time has moved to an earlier late day, or if it is new and claims to be punctual. New work that
+ * admits to being late only raises a doubt, because the clone of that run may have been some days old.
+ */
+export const byCommits = (
+  time: FilesTime,
+  due: string | undefined,
+  reading: Reading | undefined,
+): Lateness => {
   if ('whyUnknown' in time) return due ? unknown(time.whyUnknown) : IN_TIME;
   const lateMinutes = minutesAfter(due, time.authored);
   const rewritten = minutesAfter(due, time.committed);
   const doubt = `a commit was rebased or amended ${lateText(rewritten)}, and its first time counts`;
-  return {
+  const lateness = {
     lateMinutes,
     commitTime: time.authored,
     ...(rewritten > lateMinutes && { doubt }),
   };
+  if (!reading) return lateness;
+
+  const isOnLaterDay = (other: string | undefined): boolean =>
+    other !== undefined && lateDayOf(minutesAfter(due, other)) > lateDayOf(lateMinutes);
+  const seen = time.blobs.map((blob) => reading.blobs[blob]);
+  const claim = `a commit claims the time ${timeText(time.authored, 'UTC')}, but the run of ${timeText(reading.time, 'UTC')}`;
+  if (seen.some(isOnLaterDay))
+    return { ...lateness, backdated: `${claim} found this work with a later time` };
+  if (!seen.includes(undefined) || !isOnLaterDay(reading.time)) return lateness;
+  const text = `${claim} did not find this work`;
+  return { ...lateness, ...(lateMinutes === 0 ? { backdated: text } : { doubt: text }) };
 };
 
 /**
@@ -110,12 +99,13 @@ const byMoodle = (measured: number, status: string | undefined, isExtended: bool
 };
 
 /** Computes the lateness from the platform's data. Returns undefined if the platform has no time. */
-const byPlatform = (entrant: Entrant, { classFile }: Setting, lab: Lab): Lateness | undefined => {
+const byPlatform = (entrant: Entrant, setting: Setting, lab: Lab): Lateness | undefined => {
   const { student } = entrant;
+  const { classFile } = setting;
   const due = deadlineOf(entrant, classFile, lab);
-  const isExtended = Boolean(extensionOf(entrant, lab) ?? student.due);
+  const isExtended = Boolean(extensionOf(entrant, classFile, lab) ?? student.due);
   const received = receivedOf(entrant);
-  const time = uploadTimeOf(entrant);
+  const time = uploadTimeOf(entrant, setting, lab);
   if (time && due && !received && hasMarkingRules(classFile))
     return byMoodle(minutesAfter(due, time), student.late, isExtended);
   if (time && (received || isExtended))
@@ -138,8 +128,8 @@ export const latenessOf = (entrant: Entrant, setting: Setting, lab: Lab): Latene
   if (isLeftOut || student.worksheet?.state === 'reopened')
     return { ...IN_TIME, isOverruled: true };
   const due = deadlineOf(entrant, classFile, lab);
-  if (student.handedIn && due)
-    return { lateMinutes: minutesAfter(due, student.handedIn), isOverruled: true };
+  const handedIn = classTime(student.handedIn, classFile, lab);
+  if (handedIn && due) return { lateMinutes: minutesAfter(due, handedIn), isOverruled: true };
 
   const uploaded = byPlatform(entrant, setting, lab);
   if (uploaded) {
@@ -152,7 +142,7 @@ export const latenessOf = (entrant: Entrant, setting: Setting, lab: Lab): Latene
     return { ...unknown(reason), isOverruled: true };
   }
   const committed = taken.commitTimes?.get(lab);
-  if (committed) return byCommits(committed, due);
+  if (committed) return byCommits(committed, due, entrant.readings?.get(lab));
   const isNeeded = due && written.length > 0 && (classFile?.penalty ?? classFile?.dates);
   return isNeeded ? unknown('the list, the platform and git give none') : IN_TIME;
 };
@@ -166,6 +156,9 @@ export const isTimedByGit = (entrant: Entrant, setting: Setting, lab: Lab): bool
 /** The platforms that flag each late file, and give no time. */
 const MARK_LATE = new Set<string | undefined>(['Canvas', 'ILIAS']);
 
+/** When a version of a lab came, as it is recorded for later runs. */
+export type Arrival = Pick<Kept, 'time' | 'due' | 'lateMinutes'>;
+
 /**
  * Returns the time and the deadline that show that a submission is in time for a lab. Returns undefined if it is late,
  * or if nothing shows that it is in time.
@@ -174,13 +167,14 @@ export const punctualityOf = (
   entrant: Entrant,
   setting: Setting,
   lab: Lab,
-): { readonly time?: string; readonly due?: string } | undefined => {
+): Arrival | undefined => {
   const { student, own, taken } = entrant;
   if (own.length === 0 || student.worksheet?.state === 'reopened') return undefined;
   const due = deadlineOf(entrant, setting.classFile, lab);
   const shownBy = (time: string) => (due && isInTime(due, time) ? { time, due } : undefined);
-  if (student.handedIn && due) return shownBy(student.handedIn);
-  const time = uploadTimeOf(entrant);
+  const handedIn = classTime(student.handedIn, setting.classFile, lab);
+  if (handedIn && due) return shownBy(handedIn);
+  const time = uploadTimeOf(entrant, setting, lab);
   if (time) {
     if (!student.late && !due) return { time };
     // Moodle may have a later deadline than the class file, and then the more lenient one counts.
@@ -193,15 +187,31 @@ export const punctualityOf = (
   // The list of a later run may show that a clone with early commits was uploaded late.
   if (own.some(({ sender }) => sender.platform)) return undefined;
   const committed = taken.commitTimes?.get(lab);
-  return committed && 'authored' in committed ? shownBy(committed.authored) : undefined;
+  if (!committed) return undefined;
+  const { commitTime, backdated } = byCommits(committed, due, entrant.readings?.get(lab));
+  return commitTime && !backdated ? shownBy(commitTime) : undefined;
+};
+
+/** Returns when a late lab came. Returns undefined if the lab is not known to be late, or is backdated. */
+export const lateArrivalOf = (
+  entrant: Entrant,
+  setting: Setting,
+  lab: Lab,
+): Arrival | undefined => {
+  const { lateMinutes, commitTime, backdated } = latenessOf(entrant, setting, lab);
+  if (lateMinutes === 0 || backdated) return undefined;
+  const due = deadlineOf(entrant, setting.classFile, lab);
+  const handedIn = due && classTime(entrant.student.handedIn, setting.classFile, lab);
+  const time = handedIn ?? commitTime ?? uploadTimeOf(entrant, setting, lab);
+  return { ...(time && { time }), ...(due && { due }), lateMinutes };
 };
 
 /**
  * Returns when the graded labs were handed in, in ISO 8601. The time never comes from Moodle's worksheet, whose times
  * have no zone.
  */
-export const handedInOf = (entrant: Entrant, labs: readonly Lateness[]): string | undefined =>
-  entrant.student.handedIn ??
+export const handedInOf = (entrant: Entrant, setting: Setting): string | undefined =>
+  latest(setting.labs.map((lab) => classTime(entrant.student.handedIn, setting.classFile, lab))) ??
   receivedOf(entrant) ??
-  latest(labs.map(({ commitTime }) => commitTime)) ??
+  latest(setting.labs.map((lab) => latenessOf(entrant, setting, lab).commitTime)) ??
   entrant.taken.submission.handedIn;

@@ -3,14 +3,16 @@ import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { printable } from '#reference/terminal/printable.ts';
 import type { Lab } from '#labs/catalog.ts';
 import { counted, field, hanging, listed } from '../../context/layout.ts';
-import { hasMarkingRules, scheduleLines } from '../../context/schedule.ts';
+import { timeText } from '../../context/schedule-text.ts';
+import { dueOf, hasMarkingRules, scheduleLines } from '../../context/schedule.ts';
 import { grouped } from '../report/grouped.ts';
 import { changeText } from './changes.ts';
+import { deadlineOf, hasLocalTime, zonesText } from './deadline.ts';
 import type { Decisions } from './decisions.ts';
 import type { Entrants } from './entrants.ts';
 import { type Flag, TO_ASSIGN } from './flags.ts';
 import { type Cohort, markMaxOf, markOf, whyEmpty } from './graded.ts';
-import { deadlineOf, isTimedByGit } from './lateness.ts';
+import { isTimedByGit } from './lateness.ts';
 import { OWN_COLUMNS } from './list.ts';
 import { decisionsNextTo } from './other-folders.ts';
 import type { CohortRequest } from './request.ts';
@@ -61,6 +63,34 @@ export const beginningLines = (
   ];
 };
 
+/** Says how times without a zone are read, if a deadline depends on that and the class names no zone. */
+export const zoneLines = ({ entrants, labs, classFile }: Entrants): readonly string[] => {
+  const isNeeded = entrants.some(
+    (each) => hasLocalTime(each) && labs.some((lab) => deadlineOf(each, classFile, lab)),
+  );
+  if (classFile?.timeZone || !isNeeded) return [];
+  const advice = classFile
+    ? `If that is wrong, add a line like this to class.json, after its first line: "timeZone": "Europe/Berlin",`
+    : 'If that is wrong, write them like 2027-03-01T23:59+01:00.';
+  return line('zone', `times without a zone are read in ${zonesText(classFile, labs)}. ${advice}`);
+};
+
+/** Reports the labs that wait for their dates, and how to count them now. */
+export const waitingLines = (all: Entrants): readonly string[] => {
+  const { labs, earlyLabs = [], isPreview, classFile } = all;
+  const waiting = isPreview ? labs : earlyLabs;
+  if (waiting.length === 0) return [];
+  const dates = [...Map.groupBy(waiting, (lab) => dueOf(classFile, lab)!)].map(
+    ([due, same]) =>
+      `lab ${listed(numbersOf(same))}, which is not due before ${timeText(due, classFile?.timeZone)}`,
+  );
+  const effect = isPreview
+    ? 'These marks show early work, and nothing goes to a platform.'
+    : 'The marks are those of the other labs.';
+  const advice = `Repeat this command after the date. To count early work now, add the words: labs ${numbersOf(labs).join()}`;
+  return line('left out', `${dates.join('; ')}. ${effect} ${advice}`);
+};
+
 /** Reports the labs that would count in a new folder, and do not count in this one. */
 export const leftOutLines = (
   { areLabsKept }: CohortRequest,
@@ -103,7 +133,8 @@ const flagLines = (
 };
 
 /**
- * Lists every late lab, every empty mark, every submission without a student, and every student without a submission.
+ * Lists every late or similar lab, every empty mark, every submission without a student, and every student without a
+ * submission.
  *
  * @param reasons The reasons for unknown times that were already printed before the marks.
  */
@@ -114,7 +145,7 @@ export const openLines = (
   const empty = students.filter((graded) => markOf(graded) === undefined);
   const marked = students.filter((graded) => markOf(graded) !== undefined);
   const missing = marked.filter(({ own }) => own.length === 0).map(({ student }) => student.name);
-  const flagged = marked.filter(({ flags }) => flags.length > 0).length;
+  const flagged = marked.filter(({ flags }) => flags.some(({ kind }) => kind !== 'early')).length;
   const said = new Set(empty.flatMap(whyEmpty));
   return [
     ...marked.flatMap(({ student, own, taken }) =>
@@ -129,8 +160,11 @@ export const openLines = (
     ),
     ...flagLines(marked, 'late'),
     ...flagLines(marked, 'time', reasons),
-    ...empty.flatMap((each) =>
-      line('no mark', `${each.student.name}: ${whyEmpty(each).join('; ')}`),
+    ...flagLines(students, 'early'),
+    ...flagLines(students, 'similar'),
+    ...flagLines(students, 'team'),
+    ...[...Map.groupBy(empty, (each) => whyEmpty(each).join('; '))].flatMap(([text, same]) =>
+      line('no mark', `${listed(same.map(({ student }) => student.name))}: ${text}`),
     ),
     ...strays.filter(({ text }) => !said.has(text)).flatMap(({ text }) => line('no owner', text)),
     ...(strays.length > 0 ? line('fix', TO_ASSIGN) : []),

@@ -40,9 +40,9 @@ export interface Listed extends Exported {
    * Whether the list is Moodle's worksheet in a language that the kit does not know, so that only the names are read.
    */
   readonly isInUnknownWorksheet?: boolean;
-  /** When the platform received the work, in ISO 8601. */
+  /** When the platform received the work, in ISO 8601. It has an offset only if the list gives one. */
   readonly handedIn?: string;
-  /** This student's own deadline in ISO 8601, if it differs from that of the class. */
+  /** This student's own deadline in the same form, if it differs from that of the class. */
   readonly due?: string;
 }
 

@@ -9,6 +9,7 @@ import { MISTAKES_FILE, mistakesPage } from '../report/mistakes-page.ts';
 import { FORMATS } from '../formats/formats.ts';
 import { html as studentPage } from '../formats/html.ts';
 import { pageKind } from '../page.ts';
+import type { SameText } from '../report/same-text.ts';
 import { TABLE_KINDS, tablesOf } from '../report/tables.ts';
 import { checkReportFile, writeReportFile } from '../reports.ts';
 import { type Cohort, folderNameOf, pageOptionsOf } from './graded.ts';
@@ -33,12 +34,13 @@ export const checkReport = (folder: string, students: readonly string[]): void =
 };
 
 /** Writes the report into that folder, and returns the files that it has replaced. The same cohort gives the same bytes. */
-export const writeReport = async (folder: string, cohort: Cohort): Promise<string[]> => {
-  // The import is lazy, because this module loads a compiler, which `help` does not need.
-  const { sameText: sameTextOf } = await import('../report/same-text.ts');
-  const [misconceptions, sameText, checks] = await Promise.all([
+export const writeReport = async (
+  folder: string,
+  cohort: Cohort,
+  sameText: readonly SameText[],
+): Promise<string[]> => {
+  const [misconceptions, checks] = await Promise.all([
     misconceptionsOf(cohort),
-    sameTextOf(cohort),
     Promise.all(cohort.labs.map((lab) => countChecks(lab, cohort))),
   ]);
   const findings = { concerns: concernsOf(cohort), misconceptions, checks, sameText };

@@ -13,7 +13,8 @@ import { type ClassFile, classFileIn, soundClassFileIn } from '#labs/harness/con
 import { labsNamed, labsOfClass, withLabNumbers } from '../labs.ts';
 import { DECISIONS_FILE } from './decisions.ts';
 import type { Download } from './entrants.ts';
-import { labsOfFolder } from './last-run.ts';
+import { readHistory } from './history.ts';
+import { labsOfFolder, teamsOfFolder } from './last-run.ts';
 import { type Platform, PLATFORMS } from './upload/layouts.ts';
 import { LIST_FILE, readClassList } from './list.ts';
 import { downloadIn, unpackDownload } from './unpack.ts';
@@ -21,7 +22,7 @@ import { downloadIn, unpackDownload } from './unpack.ts';
 export const optionSpec: OptionSpec = {
   labs: {
     value: 'NUMBERS',
-    summary: 'such as 07,08',
+    summary: 'such as 07,08; these count before their dates too',
     byDefault: 'those of an earlier run in OUT, or of the class, or all that somebody worked on',
   },
   list: {
@@ -115,14 +116,12 @@ const refuseTwoVersions = (
   own: ClassFile | undefined,
   labs: readonly Lab[] | undefined,
 ): void => {
-  if (
-    own?.seed !== found.seed ||
-    ![own, found].some(hasMarkingRules) ||
-    haveSameRules(own, found, labs)
-  )
-    return;
+  if (own?.seed !== found.seed) return;
+  const haveOtherRules = [own, found].some(hasMarkingRules) && !haveSameRules(own, found, labs);
+  const haveOtherZones = own.timeZone && found.timeZone && own.timeZone !== found.timeZone;
+  if (!haveOtherRules && !haveOtherZones) return;
   throw usage(
-    'the class.json with the submissions and the one in the kit differ in dates, weights or the penalty. Replace the old one, or name the folder of the right one with the words: class DIR',
+    'the class.json with the submissions and the one in the kit differ in dates, time zone, weights or the penalty. Replace the old one, or name the folder of the right one with the words: class DIR',
   );
 };
 
@@ -167,6 +166,8 @@ export const readRequest = async (
     out,
     labs: counting,
     areLabsKept: kept !== undefined,
+    areLabsNamed: labs !== undefined || readHistory(out)?.areLabsNamed === true,
+    werePartners: await teamsOfFolder(out),
     ...(await listAt(list && path.resolve(here, list), around)),
     misplacedTables: [...new Set([submissions, path.dirname(submissions), here])]
       .filter((place) => place !== out)

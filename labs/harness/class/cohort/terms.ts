@@ -82,7 +82,7 @@ const submissionOf = (entrant: Entrant, setting: Setting): Submission => {
   const { student, own, disputed, taken } = entrant;
   const { kind, files, notes } = taken.submission;
   const ofLabs = setting.labs.map((lab) => latenessOf(entrant, setting, lab));
-  const handedIn = handedInOf(entrant, ofLabs);
+  const handedIn = handedInOf(entrant, setting);
   const lateMinutes = Math.max(...ofLabs.map((each) => each.lateMinutes));
   const isEmpty = own.length === 0 && Object.keys(files).length === 0;
   const state = student.worksheet?.state;
@@ -121,15 +121,19 @@ export const seedAsked = ({ labs }: Grade, terms: Terms, place: number): string 
   return terms.seedsOf(lab).find((seed) => seedFor(seed, lab) === result.seed);
 };
 
-/** Grades a student. If a team's answers fail, the questions of its other members are tried, and the best lab counts. */
-export const gradeOnTerms = async (terms: Terms): Promise<Grade> => {
+/**
+ * Grades a student. If a team's answers fail, the questions of its other members are tried, and the best lab counts.
+ *
+ * @param gradeOnce Grades with the questions of one member.
+ */
+export const gradeOnTerms = async (terms: Terms, gradeOnce = gradeStudent): Promise<Grade> => {
   const { onChange, ...quiet } = terms;
-  let grade = await gradeStudent(terms);
+  let grade = await gradeOnce(terms);
   for (const [place, lab] of terms.labs.entries()) {
     for (const seed of terms.seedsOf(lab).slice(1)) {
       const best = grade.labs[place]!;
       if (!best.checks.some(({ asks, verdict }) => asks && verdict === 'fail')) break;
-      const other = await gradeStudent({ ...quiet, labs: [lab], ownSeedOf: () => seed });
+      const other = await gradeOnce({ ...quiet, labs: [lab], ownSeedOf: () => seed });
       if (other.points <= best.points) continue;
       const labs = grade.labs.with(place, other.labs[0]!);
       grade = { ...grade, complete: grade.complete && other.complete, ...totalsOf(labs), labs };

@@ -173,8 +173,8 @@ const MONTHS = new Map(
 );
 
 /**
- * The time in `Monday, 1 March 2027, 9:00 AM`, as ISO 8601; undefined if there is none. Moodle writes it in the
- * teacher's time zone and does not name that, so the zone of this computer is taken.
+ * The time in `Monday, 1 March 2027, 9:00 AM`, as ISO 8601; undefined if there is none. It has no offset, because Moodle
+ * writes it in the teacher's time zone and does not name that.
  */
 export const moodleTime = (text = ''): string | undefined => {
   const lower = text.toLowerCase();
@@ -183,11 +183,6 @@ export const moodleTime = (text = ''): string | undefined => {
     /\b(\d\d?)\D+(\d{4})\D+(\d\d?):(\d\d)\s?([ap]m)?/.exec(lower) ?? [];
   if (month === undefined || day === undefined) return undefined;
   const hours = half ? (Number(hour) % 12) + (half === 'pm' ? 12 : 0) : Number(hour);
-  return new Date(
-    Number(year),
-    MONTHS.get(month)!,
-    Number(day),
-    hours,
-    Number(minute),
-  ).toISOString();
+  const time = Date.UTC(Number(year), MONTHS.get(month)!, Number(day), hours, Number(minute));
+  return new Date(time).toISOString().replace('.000Z', '');
 };

@@ -13,7 +13,7 @@ import {
   type ClassFile,
 } from '#labs/harness/context/class-file.ts';
 import { byLabNumber, withLabNumbers } from '../labs.ts';
-import { readDue } from './due.ts';
+import { inZone, offsetOf, readDue } from './due.ts';
 
 const SEED_BYTES = 16;
 const NAME_LENGTH_MAX = 100;
@@ -60,8 +60,11 @@ const readPairs = <Value>(
 type MarkingRules = Pick<ClassFile, 'dates' | 'weights' | 'penalty'>;
 
 /** A lab that is not named again keeps its date and its weight. */
-const rulesOf = (known: MarkingRules, wanted: Wanted): MarkingRules => {
-  const dates = { ...known.dates, ...readPairs(wanted.dates, 'dates', readDue) };
+const rulesOf = (known: MarkingRules, wanted: Wanted, timeZone: string): MarkingRules => {
+  const dates = {
+    ...known.dates,
+    ...readPairs(wanted.dates, 'dates', (text, word) => inZone(readDue(text, word), timeZone)),
+  };
   const weights = {
     ...known.weights,
     ...readPairs(wanted.weights, 'weights', (text, word) => readNumber(text, word, WEIGHT_RANGE)),
@@ -77,9 +80,13 @@ const rulesOf = (known: MarkingRules, wanted: Wanted): MarkingRules => {
   };
 };
 
+/** Whether a date could have been typed in this zone. A date in UTC says nothing about the zone of its class. */
+const fitsZone = (time: string, timeZone: string): boolean =>
+  ['Z', Temporal.Instant.from(time).toZonedDateTimeISO(timeZone).offset].includes(offsetOf(time)!);
+
 /**
  * Returns the class of the teacher's clone with the changes that were typed, or else a new class with a seed of its
- * own.
+ * own. A class without a time zone gets that of this computer, unless the offset of a date shows that it is elsewhere.
  *
  * Throws Fault `usage` if the clone has the file of another class: without it, nobody could mark that class.
  */
@@ -95,14 +102,19 @@ export const classOf = (known: ClassFile | undefined, wanted: Wanted): ClassFile
     );
   }
   const labs = wanted.labs ?? known?.labs;
-  const due = wanted.due === undefined ? known?.due : readDue(wanted.due);
+  const timeZone = known?.timeZone ?? Temporal.Now.timeZoneId();
+  const due = wanted.due === undefined ? known?.due : inZone(readDue(wanted.due), timeZone);
+  const rules = rulesOf(known ? withLabNumbers(known) : {}, wanted, timeZone);
+  const times = [due ?? [], Object.values(rules.dates ?? {})].flat();
+  const isZoneKnown = known?.timeZone ?? times.every((time) => fitsZone(time, timeZone));
   return {
     schema: 'murmuration/class/1',
     class: known?.class ?? name,
     seed: known?.seed ?? randomBytes(SEED_BYTES).toString('hex'),
     ...(due !== undefined && { due }),
     ...(labs && { labs }),
-    ...rulesOf(known ? withLabNumbers(known) : {}, wanted),
+    ...rules,
+    ...(isZoneKnown && { timeZone }),
   };
 };
 

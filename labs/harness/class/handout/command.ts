@@ -32,6 +32,11 @@ import { writeKit } from './write.ts';
 
 const CLASS_KIND = textKind('a class file', /"murmuration\/class\/1"/);
 
+const zoneText = ({ timeZone }: ClassFile): string =>
+  timeZone
+    ? `${timeZone}, for dates and times that name none. It is the field timeZone of ${CLASS_FILE}.`
+    : `not stored, because the offset of a date is not this computer's. Marking uses the offset of each lab's date.`;
+
 /** Writes these files into an empty folder, checks them, and returns that folder. */
 const build = async (
   root: string,
@@ -113,6 +118,7 @@ export const handout: Command = {
     say(
       ...headLines(shown(places, out), classFile, update),
       ...classLines(classFile, known ?? earlier?.classFile),
+      ...field('zone', zoneText(classFile)),
       ...divergedLines(known, earlier),
       ...replacedLinesOf({ file: shown(places, file), replaced }).flatMap((line) =>
         field('note', line),

@@ -73,11 +73,23 @@ const LOOKS: readonly (Omit<Concern, 'facts'> & { readonly look: Look })[] = [
   },
   { title: 'No mark: work may still come', look: flagged('status', true) },
   {
+    title: 'No mark: the time of a commit',
+    advice: 'The student may have pushed late, or have set the time. Your server may show when.',
+    look: flagged('time', true),
+  },
+  {
+    title: 'Same structure',
+    advice:
+      'The points stay, because similarity proves nothing: it can be work in pairs, a shared example or a copy. Students do not see this. The percentage says how much of the code is the same at least, apart from names, comments, types and layout.',
+    look: flagged('similar'),
+  },
+  {
     title: 'Entered on the platform',
     advice: `An upload leaves your own grades and comments alone. Only points in ${DECISIONS_FILE} replace such a grade.`,
     look: flagged('platform'),
   },
   { title: 'Your decisions', look: flagged('decision') },
+  { title: 'Only one member of a team', look: flagged('team') },
   { title: 'Status in Moodle', look: flagged('status') },
   {
     title: 'Nothing handed in',
@@ -145,6 +157,7 @@ const LOOKS: readonly (Omit<Concern, 'facts'> & { readonly look: Look })[] = [
         ? [`version ${reported.kit.version}, here ${kit.version}`]
         : [],
   },
+  { title: 'Early work', look: flagged('early') },
   { title: 'Notes', look: (graded) => (graded.own.length > 0 ? plainNotes(graded) : []) },
   {
     title: 'The same seed.txt',

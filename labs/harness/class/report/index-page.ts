@@ -70,33 +70,17 @@ const checksOf = (labs: readonly (readonly CheckCount[])[]): string => {
   return `${warning}${rows.join('\n')}<p class="faint legend"><i class="good"></i> passed <i class="bad"></i> failed <i></i> not written or not loaded</p>`;
 };
 
-const sameTextOf = (groups: readonly SameText[]): string => {
-  const ofCode = groups.filter(({ answers }) => answers === undefined);
-  const bySet = Map.groupBy(ofCode, ({ students, kit = '' }) =>
-    JSON.stringify([students.map(({ student }) => student.name), kit]),
-  );
-  const lines = [...bySet.values()].map((same) => {
-    const { students, kit } = same[0]!;
-    const labs = same.map(({ lab, share }) => `lab ${lab.number} (${Math.round(100 * share)} %)`);
-    const like = kit === undefined ? '' : `, and the ${escaped(kit)} of the kit`;
-    return `<li>${linksTo(students)}${like}: ${labs.join(', ')}</li>`;
-  });
+const answersOf = (groups: readonly SameText[]): string => {
   const computed = groups.flatMap(({ lab, students, answers }) =>
     answers === undefined
       ? []
       : [`<li>${linksTo(students)}: lab ${lab.number}, ${escaped(answers)}</li>`],
   );
-  const structure = `<h2>Same structure</h2>
-<p>These files have the same structure. Possible reasons: work in pairs, a shared example, a copy.
-The percentage says how much of their code is the same at least. Names, comments, types and layout are not compared.</p>
-<ul>${lines.join('\n')}</ul>`;
-  const answers = `<h2>Answers that fit every student</h2>
+  if (computed.length === 0) return '';
+  return `<h2>Answers that fit every student</h2>
 <p>These files compute their answers from the question, so they earn the points under any name. The labs allow this, and
 the points are given. But such a file can be passed on, and the public solutions have one. Ask the student to explain it.</p>
 <ul>${computed.join('\n')}</ul>`;
-  return [...(lines.length > 0 ? [structure] : []), ...(computed.length > 0 ? [answers] : [])].join(
-    '\n',
-  );
 };
 
 /** A lab's raw points, if they differ from its mark. */
@@ -173,7 +157,7 @@ ${talkOf(cohort, misconceptions)}
 ${misconceptions.length === 0 ? '' : `<h2>Who made which mistake</h2><ul>${misconceptions.map(authorsOf).join('\n')}</ul>`}
 <h2>Checks</h2>
 ${checksOf(checks)}
-${sameText.length === 0 ? '' : sameTextOf(sameText)}
+${answersOf(sameText)}
 <h2>All students</h2>
 ${studentsOf(cohort)}
 <p class="faint">To see a failure again, take the command <code>npm run lab replay TOKEN</code> from the student's page, and add <code>of</code> and the folder of that page.</p>

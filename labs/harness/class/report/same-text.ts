@@ -36,7 +36,10 @@ interface Program extends Compared<GradedStudent> {
 /**
  * Returns first the groups of students who share code with the kit, then those who share other code with each other.
  */
-const sameStructureIn = async (lab: Lab, { students }: Cohort): Promise<readonly SameText[]> => {
+const sameStructureIn = async (
+  lab: Lab,
+  { students }: Pick<Cohort, 'labs' | 'students'>,
+): Promise<readonly SameText[]> => {
   const [stub, correct] = await Promise.all([stubPieces(lab), kitPrograms(lab)]);
   const given = fingerprintsOf(stub);
   const ofKit = fingerprintsOf([...stub, ...correct.flatMap(({ files }) => files.flat(2))]);
@@ -59,7 +62,10 @@ const sameStructureIn = async (lab: Lab, { students }: Cohort): Promise<readonly
   return [...withKit, ...groupsOf(programs)].map((group) => ({ lab, ...group }));
 };
 
-const answersIn = async (lab: Lab, { students }: Cohort): Promise<readonly SameText[]> => {
+const answersIn = async (
+  lab: Lab,
+  { students }: Pick<Cohort, 'labs' | 'students'>,
+): Promise<readonly SameText[]> => {
   const findings = new Map<GradedStudent, readonly string[]>();
   const queue = students.values();
   const work = async (): Promise<void> => {
@@ -81,7 +87,9 @@ const answersIn = async (lab: Lab, { students }: Cohort): Promise<readonly SameT
 };
 
 /** The findings of all labs. The folders of the students must still be there. */
-export const sameText = async (cohort: Cohort): Promise<readonly SameText[]> => {
+export const sameText = async (
+  cohort: Pick<Cohort, 'labs' | 'students'>,
+): Promise<readonly SameText[]> => {
   const groups: SameText[] = [];
   for (const lab of cohort.labs) {
     if (cohort.students.every((student) => student.folderOf(lab) === undefined)) continue;

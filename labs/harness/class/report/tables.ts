@@ -84,12 +84,13 @@ const rawColumns = (labs: Cohort['labs']): readonly Column[] => [
 ];
 
 /** A row for each student, and one without a name for each submission that has no student. */
-const marks = ({ class: classFile, labs, students, strays = [] }: Cohort): readonly Row[] => {
+const marks = (cohort: Cohort): readonly Row[] => {
+  const { class: classFile, labs, earlyLabs = [], students, strays = [] } = cohort;
   const keys = Object.entries(KEYS).filter(([, of]) => students.some(({ student }) => of(student)));
   const raw = hasMarkingRules(classFile) ? rawColumns(labs) : [];
   const heading = [
     ...MARKS,
-    ...labs.map(({ number }) => `lab ${number}`),
+    ...[...labs, ...earlyLabs].map(({ number }) => `lab ${number}`),
     ...raw.map(([name]) => name),
     'notes',
     ...keys.map(([name]) => name),
@@ -104,6 +105,7 @@ const marks = ({ class: classFile, labs, students, strays = [] }: Cohort): reado
       grade.submission.handedIn ?? '',
       String(grade.submission.lateMinutes ?? ''),
       ...labs.map((lab) => ({ amount: String(markOf(graded, lab) ?? '') })),
+      ...earlyLabs.map((lab) => ({ amount: String(graded.earlyPoints?.get(lab) || '') })),
       ...raw.map(([, valueOf]) => ({ amount: String(valueOf(graded) ?? '') })),
       notesOf(graded).join('; '),
       ...keys.map(([, of]) => of(student) ?? ''),

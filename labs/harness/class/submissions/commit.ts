@@ -12,8 +12,17 @@ export interface CommitTime {
   readonly committed: string;
 }
 
+/** When some files got their present text. */
+export interface CommittedFiles extends CommitTime {
+  /** Git's hashes of the files, in the short form of `firstTimesIn`. */
+  readonly blobs: readonly string[];
+}
+
 /** When some files got their present text, or why the history does not show that. */
-export type FilesTime = CommitTime | { readonly whyUnknown: string };
+export type FilesTime = CommittedFiles | { readonly whyUnknown: string };
+
+/** For the short hash of each text that a student has committed, when its first commit was made. */
+export type FirstTimes = { readonly [blob: string]: string };
 
 export interface Commit extends CommitTime {
   readonly hash: string;
@@ -36,7 +45,7 @@ const BLOB_BYTES_MAX = 100 * 1_048_576;
 
 const isoOf = (seconds: number): string => new Date(seconds * 1000).toISOString();
 
-const LOG = [
+const logOf = (revision: string): readonly string[] => [
   'log',
   '--format=commit %H %at %ct',
   '--author-date-order',
@@ -45,7 +54,7 @@ const LOG = [
   '-m',
   '--no-abbrev',
   '--no-renames',
-  'HEAD',
+  revision,
   '--',
   // These folders are excluded, so that a file that a student copied from them does not get the time of the original.
   ...['solutions', '**/reference', '**/node_modules'].map(
@@ -97,9 +106,22 @@ export const lastCommitIn = async (clone: Clone): Promise<string | undefined> =>
   return seconds === undefined ? undefined : isoOf(Number(seconds));
 };
 
+const shortHash = (blob: string): string => blob.slice(0, 16);
+
+/** The first time of each text on all branches, without the kit's files. @throws Error with git's own reason. */
+export const firstTimesIn = async (clone: Clone): Promise<FirstTimes> => {
+  const commits = commitsIn((await clone.ask(...logOf('--all'))).toString());
+  const first = firstCommitsIn(commits);
+  return Object.fromEntries(
+    withoutKit(commits)
+      .flatMap(({ changes }) => changes)
+      .map(({ blob }) => [shortHash(blob), first.get(blob)!.authored]),
+  );
+};
+
 /** The history of the branch that is checked out. @throws Error with git's own reason. */
 export const historyOf = async (clone: Clone): Promise<CloneHistory> => {
-  const commits = commitsIn((await clone.ask(...LOG)).toString());
+  const commits = commitsIn((await clone.ask(...logOf('HEAD'))).toString());
   const first = firstCommitsIn(commits);
   const archives = new Map<Entry, string>();
 
@@ -120,19 +142,23 @@ export const historyOf = async (clone: Clone): Promise<CloneHistory> => {
   return {
     commits: withoutKit(commits),
     async timeOf(files) {
-      const times: CommitTime[] = [];
+      const blobs: string[] = [];
       for (const file of files) {
-        const time = (await blobsOf(file)).map((blob) => first.get(blob)).find(Boolean);
+        const blob = (await blobsOf(file)).find((each) => first.has(each));
         const { path } = file.archive ?? file;
-        if (!time) return { whyUnknown: `${shown(path)} has changes that are not committed` };
-        times.push(time);
+        if (!blob) return { whyUnknown: `${shown(path)} has changes that are not committed` };
+        blobs.push(blob);
       }
       const last = (key: keyof CommitTime): string =>
-        times
-          .map((time) => time[key])
+        blobs
+          .map((blob) => first.get(blob)![key])
           .sort()
           .at(-1)!;
-      return { authored: last('authored'), committed: last('committed') };
+      return {
+        authored: last('authored'),
+        committed: last('committed'),
+        blobs: blobs.map(shortHash),
+      };
     },
   };
 };

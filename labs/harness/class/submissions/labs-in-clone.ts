@@ -11,7 +11,10 @@ import { type Clone, openClone } from './clone.ts';
 import {
   type CloneHistory,
   type Commit,
+  type CommittedFiles,
   type FilesTime,
+  type FirstTimes,
+  firstTimesIn,
   historyOf,
   lastCommitIn,
 } from './commit.ts';
@@ -21,12 +24,12 @@ import { codeOf } from './stubs.ts';
 import { type TakenFiles, takeFiles } from './take-files.ts';
 import { treeEntries } from './tree.ts';
 
-/** Whether a time, in ISO 8601, is not after a lab's due date. */
+/** Whether a time, in ISO 8601, is not after some limit, such as a lab's due date. */
 export type IsInTime = (time: string) => boolean;
 
 /** A lab as it was at an earlier commit, and when its files got that text. */
 export interface EarlierVersion extends TakenFiles {
-  readonly commitTime: string;
+  readonly time: CommittedFiles;
 }
 
 export interface LabsInClone {
@@ -36,13 +39,17 @@ export interface LabsInClone {
   readonly times: ReadonlyMap<Lab, FilesTime>;
   /** A sentence for each lab that is written only on other branches. */
   readonly notes: readonly string[];
+  /** When each commit that has changed a lab was first made. */
+  changeTimes(lab: Lab): readonly string[];
   /**
    * The last version of a lab that was committed in time; undefined if there is none, or if no later commit has changed
    * the lab.
    *
    * @throws Error if that version cannot be read.
    */
-  punctualVersion(lab: Lab, isInTime: IsInTime): Promise<EarlierVersion | undefined>;
+  lastVersion(lab: Lab, isInTime: IsInTime): Promise<EarlierVersion | undefined>;
+  /** The first time of each text on all branches; undefined if the history cannot be read. */
+  firstTimes(): Promise<FirstTimes | undefined>;
 }
 
 /** At most these numbers of branches and commits are opened: the newest ones. */
@@ -104,17 +111,23 @@ const mayBeOf = (lab: Lab, present: readonly File[]): ((file: string) => boolean
   };
 };
 
-const punctualIn = async (
+const commitsOfLab = (
+  { commits }: CloneHistory,
+  lab: Lab,
+  present: readonly File[],
+): readonly Commit[] => {
+  const isOfLab = mayBeOf(lab, present);
+  return commits.filter(({ changes }) => changes.some((each) => isOfLab(each.path)));
+};
+
+const lastVersionIn = async (
   history: CloneHistory,
   take: TakeCommit,
   lab: Lab,
   present: readonly File[],
   isInTime: IsInTime,
 ): Promise<EarlierVersion | undefined> => {
-  const isOfLab = mayBeOf(lab, present);
-  const commits = history.commits.filter(({ changes }) =>
-    changes.some((each) => isOfLab(each.path)),
-  );
+  const commits = commitsOfLab(history, lab, present);
   const early = commits.filter(({ authored }) => isInTime(authored));
   if (early.length === commits.length) return undefined;
   for (const commit of newestOf(early)) {
@@ -125,8 +138,7 @@ const punctualIn = async (
     if (files.length === 0) return undefined;
     // An early commit that was moved on top of a late one has the late files too.
     const time = await history.timeOf(files);
-    if ('authored' in time && isInTime(time.authored))
-      return { ...taken, commitTime: time.authored };
+    if ('authored' in time && isInTime(time.authored)) return { ...taken, time };
   }
   return undefined;
 };
@@ -162,8 +174,8 @@ const timesIn = async (
 const cannotRead = (reason: string): string => `the clone's history cannot be read: ${reason}`;
 
 /** The history, or why it cannot be used. */
-const historyIn = async (folder: string, clone: Clone): Promise<CloneHistory | string> =>
-  existsSync(path.join(folder, '.git', 'shallow'))
+const historyIn = async (isShallow: boolean, clone: Clone): Promise<CloneHistory | string> =>
+  isShallow
     ? 'the clone is shallow, and lacks the earlier commits'
     : historyOf(clone).catch((error: unknown) => cannotRead(messageOf(error)));
 
@@ -190,7 +202,9 @@ export const labsInClone = async (
     lastCommit: undefined,
     times: new Map(here.map((lab) => [lab, { whyUnknown }])),
     notes: [],
-    punctualVersion: () => Promise.resolve(undefined),
+    changeTimes: () => [],
+    lastVersion: () => Promise.resolve(undefined),
+    firstTimes: () => Promise.resolve(undefined),
   });
   let clone: Clone;
   try {
@@ -212,12 +226,19 @@ export const labsInClone = async (
         .then((branches) => branchNotes(branches, missing, take))
         .catch(() => [])
     : []);
-  const history = await historyIn(folder, clone);
-  if (typeof history === 'string') return { ...unknown(history), lastCommit, notes };
+  const isShallow = existsSync(path.join(folder, '.git', 'shallow'));
+  // A repository without a commit has no history, but still shows that nothing was committed.
+  const firstTimes = async (): Promise<FirstTimes | undefined> =>
+    isShallow ? undefined : firstTimesIn(clone).catch(() => undefined);
+  const history = await historyIn(isShallow, clone);
+  if (typeof history === 'string') return { ...unknown(history), lastCommit, notes, firstTimes };
   return {
     lastCommit,
     times: await timesIn(history, take, present, here),
     notes,
-    punctualVersion: (lab, isInTime) => punctualIn(history, take, lab, written.get(lab)!, isInTime),
+    changeTimes: (lab) =>
+      commitsOfLab(history, lab, written.get(lab)!).map(({ authored }) => authored),
+    lastVersion: (lab, isInTime) => lastVersionIn(history, take, lab, written.get(lab)!, isInTime),
+    firstTimes,
   };
 };

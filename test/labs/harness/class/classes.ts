@@ -111,7 +111,7 @@ const WRAPS: readonly Wrap[] = [
   async (folder, name, files) =>
     writeFileSync(join(folder, `${name}.zip`), await zipped(below('my course', files))),
   (folder, name, files) =>
-    commit(join(folder, name), below('labs/mine', files), '2027-03-01T09:30:00Z'),
+    commit(join(folder, name), below('labs/mine', files), '2026-03-01T09:30:00Z'),
   // Moodle exports a class in this form.
   async (folder, name, files) => {
     const exported = join(folder, `${name}_1234_assignsubmission_file_`);
@@ -136,7 +136,7 @@ export const CLASS = {
   schema: 'murmuration/class/1',
   class: 'test-2027',
   seed: '00112233445566778899aabbccddeeff',
-  due: '2027-03-01T09:00:00Z',
+  due: '2026-03-01T09:00:00Z',
 } as const;
 
 /**

@@ -16,7 +16,7 @@ import { type Delivery, exactNamesOf, namesToType } from './download.ts';
 import type { Sender } from './file-names.ts';
 import { type Clues, type Evidence, type Match, matchOf } from './match.ts';
 import { createRoster, firstFound, type Roster } from './roster.ts';
-import { type Sharers, sharersIn } from './teams.ts';
+import { type Sharers, sharersIn, type WerePartners } from './teams.ts';
 import { studentsOf } from './without-list.ts';
 
 /** A submission whose files have been read. */
@@ -194,21 +194,27 @@ const claimsTo = (delivery: Opened, roster: Roster): readonly Claim[] => {
   return placed.length >= senders.length ? placed : all;
 };
 
-/** The claims to a submission whose name several students have in `also`, if they are a team. */
+/**
+ * The claims to a team's submission.
+ *
+ * @param members The students who have its name in `also` with an ending, or who were a team in the last run.
+ */
 const teamClaims = (
   delivery: Opened,
-  { students, kind }: Sharers,
+  members: readonly Listed[],
+  { declared }: Sharers,
   claims: readonly Claim[],
 ): readonly Claim[] => {
   const known = claims.filter((claim) => has(claim, 'teacher') || has(claim, 'group'));
-  const remark = `${namesToType(delivery)[0]} is graded as the work of a team, because ${listed(students.map(({ name }) => name))} have its name in the column "also"`;
-  const added = students
+  const [name] = namesToType(delivery);
+  const remark = `${name} is graded as the work of a team, as in the last run. In the column "also", write exactly "${name}" for each member, and remove the name for anybody else`;
+  const added = members
     .filter((student) => !known.some((claim) => claim.student === student))
     .map((student): Claim => ({
       student,
       evidence: ['teacher'],
       candidates: [],
-      ...(kind !== 'team' && { remark }),
+      ...(!declared.includes(student) && { remark }),
       delivery,
       sender: delivery.senders[0]!,
     }));
@@ -216,26 +222,35 @@ const teamClaims = (
 };
 
 /**
- * Returns the claims for the case that nothing shows these students to be a team. Each of them becomes a candidate,
- * because each may still have a part in the work.
+ * Makes each student who shares the name of a submission, and does not get it, a candidate for it. Each may still have
+ * a part in the work, unless the teacher has added the exact name beside the shared one to tell them apart. seed.txt
+ * tells only namesakes apart, because a team hands in the seed of one member.
  */
-const doubtedClaims = ({ students }: Sharers, claims: readonly Claim[]): readonly Claim[] =>
-  claims.map((claim) => {
-    if (has(claim, 'teacher')) return claim;
+const withDoubts = (sharers: Sharers, claims: readonly Claim[]): readonly Claim[] => {
+  const { students, declared, bare, areNamesakes } = sharers;
+  const isToldApart = declared.some((student) => bare.includes(student));
+  const left = bare.filter((student) => !claims.some((each) => each.student === student));
+  return claims.map((claim) => {
+    const { student, ...rest } = claim;
+    if (has(claim, 'teacher')) return { ...claim, candidates: isToldApart ? [] : left };
     const candidates = [...new Set([...claim.candidates, ...students])];
-    if (claim.student || students.length < 2) return { ...claim, candidates };
-    const remark = `${claim.remark}, and the list does not show that this is a team. Write exactly "${namesToType(claim.delivery)[0]}" into the column "also" of each student whose work it is`;
-    return { ...claim, candidates, remark };
+    const isOwn = areNamesakes || claim.sender.platform || !students.includes(student!);
+    if (students.length < 2 || (student && isOwn)) return { ...claim, candidates };
+    const fits = student ? `it fits ${listed(students.map(({ name }) => name))}` : claim.remark;
+    const remark = `${fits}, and the list does not show that this is a team. Write exactly "${namesToType(claim.delivery)[0]}" into the column "also" of each student whose work it is`;
+    return { ...rest, candidates, remark };
   });
+};
 
 /**
- * The claims to all submissions. Students who share a name in `also` are not taken for a team if one of them has other
- * work on the same lab, or if the submission also fits somebody else.
+ * The claims to all submissions. Students who have an inexact name in `also` are not taken for a team if one of them
+ * has other work on the same lab, or if the submission also fits somebody else.
  */
 const claimsIn = (
   deliveries: readonly Opened[],
   list: readonly Listed[],
   roster: Roster,
+  werePartners: WerePartners,
 ): readonly Claim[] => {
   const sharersOf = sharersIn(list, deliveries);
   const found = deliveries.map((delivery) => ({
@@ -249,16 +264,20 @@ const claimsIn = (
   );
   return found.flatMap(({ delivery, sharers, claims }) => {
     if (isTable(delivery) || delivery.senders.length > 1) return claims;
+    const { students, declared } = sharers;
+    const members = students.filter(
+      (student) =>
+        declared.includes(student) || students.some((other) => werePartners(student, other)),
+    );
     const isRival = ({ delivery: other }: Claim): boolean =>
       other !== delivery && [...other.work.keys()].some((lab) => delivery.work.has(lab));
-    const hasRival = sharers.students.some((student) => byStudent.get(student)?.some(isRival));
+    const hasRival = members.some((student) => byStudent.get(student)?.some(isRival));
     const fitsOthers = claims
       .filter((claim) => !has(claim, 'group'))
       .flatMap(({ student, candidates }) => (student ? [student] : candidates))
-      .some((student) => !sharers.students.includes(student));
-    return sharers.kind === 'person' || hasRival || fitsOthers
-      ? doubtedClaims(sharers, claims)
-      : teamClaims(delivery, sharers, claims);
+      .some((student) => !students.includes(student));
+    const isTeam = members.length > 1 && !hasRival && !fitsOthers;
+    return withDoubts(sharers, isTeam ? teamClaims(delivery, members, sharers, claims) : claims);
   });
 };
 
@@ -270,6 +289,7 @@ export const ownersOf = (
   deliveries: readonly Opened[],
   list: readonly Listed[] | undefined,
   classFile: ClassFile | undefined,
+  werePartners: WerePartners = () => false,
 ): Owners => {
   const listless = list ? [] : deliveries.filter((delivery) => !isTable(delivery));
   const unlisted = studentsOf(listless.flatMap(({ senders }) => senders));
@@ -283,7 +303,9 @@ export const ownersOf = (
       delivery,
       sender,
     }));
-  const claims = settled(list ? claimsIn(deliveries, list, roster) : listless.flatMap(byAccount));
+  const claims = settled(
+    list ? claimsIn(deliveries, list, roster, werePartners) : listless.flatMap(byAccount),
+  );
   if (claims.length === 0) throw new Fault('usage', 'the folder has tables, and no submissions');
   if (claims.every(({ student, candidates }) => !student && candidates.length === 0)) {
     throw new Fault(

@@ -1,30 +1,31 @@
 /**
- * Recognises a team's folder or zip file if its members have its name in the class list's column `also` in an inexact
- * form: without the slash, without `.zip`, or as the address of the repository. Such a text can also be a name that two
- * people share.
+ * Finds the students who have the name of a folder or zip file in the class list's column `also`, in any form. They are
+ * a team only if the name has an ending there, such as `team-blue/`. Without one, it may be a name that two people
+ * share, or a login that was pasted into the wrong row.
  */
 import { normalName } from '#labs/harness/context/class-file.ts';
 import { grouped } from '../../report/grouped.ts';
 import { ARCHIVE } from '../../submissions/layout.ts';
 import { BETWEEN_NAMES, type Listed } from '../list.ts';
 import { type Delivery, exactNamesOf } from './download.ts';
-import { allKeysOf, fullNameWords, keysOf, shortFormsOf } from './names.ts';
+import { allKeysOf, keysOf } from './names.ts';
 import { namesOf } from './roster.ts';
 
 /** The students who have the name of a submission in `also`. */
 export interface Sharers {
   readonly students: readonly Listed[];
-  /**
-   * The kind of the shared name. It is `team` if it contains a word such as "team", and `person` if it may be the name
-   * or login of one person.
-   */
-  readonly kind: 'team' | 'person' | 'unclear';
+  /** Those of them who have the name with an ending. */
+  readonly declared: readonly Listed[];
+  /** Those of them who have the name without an ending. A student may have both forms. */
+  readonly bare: readonly Listed[];
+  /** Whether the other columns show that each of them is really called so. */
+  readonly areNamesakes: boolean;
 }
 
-const TEAM_WORD =
-  /(?<!\p{L})(?:team|group|gruppe|grupp?o|equipo|[eé]quipe)|(?:team|group)(?!\p{L})/iu;
-/** Matches a text such as `wei wang` or `wei.wang`. */
-const LIKE_FULL_NAME = /^[\p{L}'’-]+(?:[ .]+[\p{L}'’-]+)+$/u;
+/** Whether the last run in the folder of the marks graded two students as a team. */
+export type WerePartners = (student: Listed, other: Listed) => boolean;
+
+const hasEnding = (text: string): boolean => /(?:[\\/]|\.git)$/i.test(text) || ARCHIVE.test(text);
 
 /** Returns the key `team-blue` for `Team-Blue.zip`, `clones\team-blue\` and `https://example.org/team-blue.git`. */
 const keyOf = (text: string): string =>
@@ -40,30 +41,10 @@ const shorterNamesOf = ({ files, senders }: Delivery): readonly string[] => {
   return [...withoutBranch, ...logins.filter((login) => /\p{L}/u.test(login)).map(keyOf)];
 };
 
-/** The names of a student, without those that several have in `also`. */
-const ownNamesOf = (student: Listed, sharers: readonly Listed[]): readonly string[] => {
-  const isShared = (text: string): boolean =>
-    sharers.some((other) => other !== student && other.also.map(keyOf).includes(keyOf(text)));
-  return namesOf({ ...student, also: student.also.filter((text) => !isShared(text)) });
-};
-
-/** Whether a text is one of these names, a word of it such as `wang`, or a short form such as `wwang`. */
-const fitsName = (text: string, names: readonly string[]): boolean => {
-  const forms = names.flatMap((name) => {
-    const words = name.match(/[\p{L}\p{M}]+/gu) ?? [];
-    return [name, ...words, ...shortFormsOf(words.join(' '))].flatMap(allKeysOf);
-  });
-  return [text, text.replace(/\d+$/, '')].flatMap(keysOf).some((key) => key && forms.includes(key));
-};
-
-const kindOf = (name: string, sharers: readonly Listed[]): Sharers['kind'] => {
-  const ownNames = sharers.map((student) => ownNamesOf(student, sharers));
-  if (name.includes('@') || fitsName(name, ownNames.flat())) return 'person';
-  if (TEAM_WORD.test(name)) return 'team';
-  // If the list has only logins, nothing distinguishes a person such as `Wei Wang` from a team such as `Night Owls`.
-  const haveFullNames = ownNames.every((names) => names.flatMap(fullNameWords).length > 0);
-  return LIKE_FULL_NAME.test(name) && !haveFullNames ? 'person' : 'unclear';
-};
+const isCalled = (student: Listed, name: string): boolean =>
+  namesOf({ ...student, also: [] })
+    .flatMap(allKeysOf)
+    .some((key) => keysOf(name).includes(key));
 
 /** Makes the function that finds who has a submission's name in `also`, in any form. */
 export const sharersIn = (
@@ -87,6 +68,13 @@ export const sharersIn = (
       delivery.files.map(keyOf).find((each) => holdersOf(each).length > 0) ??
       shorterNamesOf(delivery).find((each) => holdersOf(each).length > 1);
     const found = name === undefined ? [] : holdersOf(name);
-    return { students: found, kind: found.length > 1 ? kindOf(name!, found) : 'person' };
+    const formsOf = ({ also }: Listed): readonly string[] =>
+      also.filter((text) => keyOf(text) === keyOf(name!.split(BETWEEN_NAMES).at(-1)!));
+    return {
+      students: found,
+      declared: found.filter((student) => formsOf(student).some(hasEnding)),
+      bare: found.filter((student) => !formsOf(student).every(hasEnding)),
+      areNamesakes: found.every((student) => isCalled(student, name!)),
+    };
   };
 };

@@ -131,6 +131,17 @@ export const uploadOf = (
   };
 };
 
+/** The upload before any lab is due. It has no rows, and replaces the files of an earlier run. */
+export const emptyUploadOf = (layout: Layout, students: readonly GradedStudent[]): Upload => ({
+  layout,
+  merged: new Map(),
+  heading: layout.heading(markMaxOf(students[0]!)),
+  rows: [],
+  gradesOnly: [],
+  pages: { files: new Map(), withheld: [] },
+  keyless: [],
+});
+
 /** The history with the rows of these uploads. Students who are not in them keep theirs. */
 export const writtenAfter = (
   history: readonly Written[],

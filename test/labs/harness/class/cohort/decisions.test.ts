@@ -32,7 +32,7 @@ test.each([
   ['ANNA KOVÁCS,2,"87,5",,dispute\nann,Lab 01,100,,oral', ['ann 02 87.5', 'ann 01 100']],
   ['ann,01 02,12 of 15,,late', ['ann 01,02 160']],
   ['group a,02,50,,late', ['ann 02 50', 'wei 02 50']],
-  ['wei2,,,2027-03-08T12:00+01:00,ill', ['wei2 01,02 2027-03-08T11:00:00Z']],
+  ['wei2,,,2027-03-08T12:00+01:00,ill', ['wei2 01,02 2027-03-08T12:00:00+01:00']],
   ['ann,07,50,,late', ['line 2 of decisions.csv: lab 07 does not count']],
 ])('%j', async (rows, expected) => {
   expect(await read(rows)).toEqual(expected);

@@ -10,8 +10,7 @@ import { CLASS } from '../classes.ts';
 
 const LABS = labsNamed('01,02');
 const [FIRST, SECOND] = LABS;
-/** A time in January, in this computer's zone, as Moodle's times are read. */
-const at = (time: string) => new Date(`2027-01-${time}`).toISOString();
+const at = (time: string) => new Date(`2026-01-${time}Z`).toISOString();
 const TERM = {
   ...CLASS,
   due: at('18T23:59'),
@@ -20,7 +19,7 @@ const TERM = {
   penalty: { percentPerDay: 10, percentMax: 50 },
 };
 
-/** A student with 80 raw points in each lab. */
+/** A student with 80 raw points in each lab that is written. */
 const graded = ({
   classFile = TERM,
   labs = LABS,
@@ -50,7 +49,9 @@ const graded = ({
     },
   };
   const setting = { labs, classFile, entrants: [entrant] };
-  const grade = { labs: labs.map(() => ({ points: 80, pointsMax: 100, checks })) };
+  const grade = {
+    labs: labs.map((lab) => ({ points: written.includes(lab) ? 80 : 0, pointsMax: 100, checks })),
+  };
   const flags = flagsIn(setting)(entrant, grade);
   const all = { ...entrant, grade, flags, adjustments: adjustmentsOf(entrant, setting) };
   return {
@@ -93,7 +94,7 @@ it('orders the schedule by date', () => {
 });
 
 const moodle = (day: number, time: string, late?: string) => ({
-  student: { late, worksheet: { submitted: `${day} January 2027, ${time}` } },
+  student: { late, worksheet: { submitted: `${day} January 2026, ${time}` } },
 });
 
 it.each([
@@ -177,6 +178,24 @@ it('does not make a lab late by the upload of the next one', () => {
   expect(graded({ delivery, written: [FIRST] }).labs[0]).toBe(40);
 });
 
+it.each([
+  [{ timeZone: 'America/New_York', due: '2026-07-01T03:59:00Z' }, '2026-06-30T23:59:00', 80],
+  [{ timeZone: 'America/New_York', due: '2026-07-01T03:59:00Z' }, '2026-07-01T00:00:00', 72],
+  [{ due: '2026-07-01T23:59:00+09:00' }, '2026-07-01T23:59:00', 80],
+  [{ due: '2026-07-01T23:59:00+09:00' }, '2026-07-01T23:59:00Z', 72],
+  [{ dates: { '01': '2026-07-01T23:59:00-07:00' } }, '2026-07-02T00:00:00', 72],
+])('in a class with %j, work of %s has %d points', (rules, handedIn, points) => {
+  const classFile = { ...CLASS, penalty: TERM.penalty, ...rules };
+  expect(graded({ classFile, labs: [FIRST], student: { handedIn } }).labs).toEqual([points]);
+});
+
+it("gives no 0 before the class's date, or before the student's own", () => {
+  const due = '2999-01-01T00:00:00Z';
+  expect(graded({ classFile: { ...TERM, due }, written: [FIRST] }).labs).toEqual([80, undefined]);
+  expect(graded({ student: { due }, written: [FIRST] }).labs).toEqual([80, undefined]);
+  expect(graded({ written: [FIRST] }).labs).toEqual([80, 0]);
+});
+
 describe('a decision', () => {
   const [ofAll, ofFirst] = [
     { labs: LABS, namesLabs: false },
@@ -201,6 +220,24 @@ describe('a decision', () => {
   it('leaves a lab without a mark while its work may still come', () => {
     const decisions = [{ ...ofAll, due: '2999-01-01T00:00:00Z' }];
     expect(graded({ written: [FIRST], decisions }).labs).toEqual([80, undefined]);
+  });
+
+  it('about all labs holds when a further lab becomes due, unless it has points', () => {
+    const check = (decision: object) => () =>
+      checkDecisionsFit(
+        [
+          {
+            student: 'ann',
+            decisions: ['x'],
+            weights: '2 for lab 02',
+            result: { labs: [{ lab: '01' }] },
+          },
+        ],
+        graded({ decisions: [{ ...ofAll, text: 'x', ...decision }] }).setting,
+        true,
+      );
+    expect(check({ due: at('12T23:59') })).not.toThrow();
+    expect(check({ points: 80 })).toThrow('was about lab 01');
   });
 
   it('about a whole mark needs its maximum when the weights change', () => {

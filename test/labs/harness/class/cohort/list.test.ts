@@ -45,7 +45,12 @@ describe('a class list', () => {
   test('with times', async () => {
     const text = 'name,handedIn,due\nAnna,2027-03-01T10:00+01:00,2027-03-02 12:00 UTC\n';
     expect(await read(text)).toEqual([
-      { name: 'Anna', also: [], handedIn: '2027-03-01T09:00:00Z', due: '2027-03-02T12:00:00Z' },
+      {
+        name: 'Anna',
+        also: [],
+        handedIn: '2027-03-01T10:00:00+01:00',
+        due: '2027-03-02T12:00:00Z',
+      },
     ]);
   });
 

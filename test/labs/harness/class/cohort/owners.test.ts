@@ -6,6 +6,8 @@ import { findLab } from '#labs/catalog.ts';
 import type { Listed } from '#labs/harness/class/cohort/list.ts';
 import { deliveriesIn } from '#labs/harness/class/cohort/owners/download.ts';
 import { ownersOf } from '#labs/harness/class/cohort/owners/owners.ts';
+import type { WerePartners } from '#labs/harness/class/cohort/owners/teams.ts';
+import { teamsOfFolder } from '#labs/harness/class/cohort/last-run.ts';
 import { questionsSeed } from '#labs/harness/context/class-file.ts';
 import { downloadName } from '#labs/harness/context/download-name.ts';
 import { cleanUp, temporary } from '#test/support/command.ts';
@@ -14,15 +16,16 @@ import { CLASS, writeFiles } from '../classes.ts';
 afterAll(cleanUp);
 
 /**
- * The submissions of each student, and those of nobody. Each has its own version of lab 02, or of lab 01 if its name says so.
+ * Matches submissions to students. Each has its own version of lab 02, or of lab 01 if its name says so.
  *
  * @param entries `FILE`, or `FILE<NAME` if its seed.txt follows from that name
  * @param list `NAME|ALSO|ALSO`, or whole rows
  */
-const shared = async (
+const ownersIn = async (
   entries: readonly string[],
   list?: readonly (string | Listed)[],
   more = {},
+  werePartners?: WerePartners,
 ) => {
   const folder = temporary();
   const typed = new Map(entries.map((entry) => entry.split('<') as [string, string | undefined]));
@@ -43,7 +46,12 @@ const shared = async (
     if (/locked|\.txt$/.test(file)) work.clear();
     return { ...delivery, work, seeds: name === undefined ? [] : [questionsSeed(CLASS, name)] };
   });
-  const { owners, strays } = ownersOf(deliveries, students, CLASS);
+  return ownersOf(deliveries, students, CLASS, werePartners);
+};
+
+/** The submissions of each student, and those of nobody. */
+const shared = async (...setting: Parameters<typeof ownersIn>) => {
+  const { owners, strays } = await ownersIn(...setting);
   const filesOf = (claims: typeof strays) => claims.flatMap(({ delivery }) => delivery.files);
   const files = owners.map(({ student, own }) => [student.name, filesOf(own)] as const);
   return Object.fromEntries([...files, ['strays', filesOf(strays)] as const]);
@@ -322,26 +330,60 @@ test('the folder of Classroom 50 is entered, and its table is no submission', as
 
 describe('a name that two students have in "also"', () => {
   test.each([
-    ['team-blue', 'team-blue'],
     ['team-blue', 'team-blue/'],
     ['team-blue', 'team-blue\\'],
-    ['team-blue', 'clones\\Team-Blue'],
+    ['team-blue', 'clones\\Team-Blue\\'],
     ['team-blue', 'team-blue.zip'],
     ['team-blue', 'https://example.org/class/team-blue.git'],
-    ['team-blue.git', 'team-blue'],
-    ['Team Blue.zip', 'team blue'],
-    ['team-blue-main.zip', 'team-blue'],
-    ['lab-02-team-blue', 'team-blue'],
-    ['owls', 'owls'],
-    ['dan-eve', 'dan-eve'],
+    ['Team Blue.zip', 'team blue.zip'],
+    ['team-blue-main.zip', 'team-blue/'],
+    ['lab-02-team-blue', 'team-blue/'],
   ])('gives both the work in %s as %s, whoever typed the name', async (file, typed) => {
     const found = await shared([`${file}<dan`], [`dan|${typed}`, `eve|${typed}`, 'zoe']);
     expect(found).toEqual({ dan: [file], eve: [file], zoe: [], strays: [] });
   });
 
-  test('may have the slash in only one row', async () => {
-    const found = await shared(['team-1', 'team-2'], ['dan|team-1/', 'eve|team-1', 'zoe|team-2']);
-    expect(found).toEqual({ dan: ['team-1'], eve: ['team-1'], zoe: ['team-2'], strays: [] });
+  test.each(['team-blue', 'team-blue.zip', 'team-blue<dan', 'lab-02-team-blue<eve'])(
+    'is no team without an ending, and nobody gets %s',
+    async (entry) => {
+      const { owners, strays } = await ownersIn([entry], ['dan|team-blue', 'eve|team-blue']);
+      expect(owners).toMatchObject([
+        { own: [], disputed: strays },
+        { own: [], disputed: strays },
+      ]);
+      expect(strays[0].remark).toMatch(/Write exactly "\S*team-blue(?:\/|\.zip)"/);
+    },
+  );
+
+  test('leaves a student in doubt who lacks the ending that another has', async () => {
+    const doubtsOf = async (ofDan: string) =>
+      (await ownersIn(['owls'], [`dan|${ofDan}`, 'eve|owls'])).owners.map(({ own, disputed }) => [
+        own.length,
+        disputed.length,
+      ]);
+    expect(await doubtsOf('owls/')).toEqual([
+      [1, 0],
+      [0, 1],
+    ]);
+    expect((await doubtsOf('owls|owls/'))[1]).toEqual([0, 0]);
+  });
+
+  test('stays a team for those whom the last run in the folder graded as one', async () => {
+    const out = temporary();
+    const rows = ['dan,9,handed in with eve; late', 'eve,9,handed in with dan', 'evelyn,0,'];
+    writeFiles(out, { 'marks.csv': `student,points,notes\n${rows.join('\n')}\n` });
+    const list = ['dan|owls', 'eve|owls', 'evelyn|owls'];
+    const { owners } = await ownersIn(['owls'], list, {}, await teamsOfFolder(out));
+    expect(owners).toMatchObject([
+      { partners: [{ name: 'eve' }] },
+      { partners: [{ name: 'dan' }] },
+      { own: [], disputed: [{}, {}] },
+    ]);
+  });
+
+  test('is told apart by seed.txt if both are called so', async () => {
+    const list = WANGS.map((student) => `${student}|Wei Wang`);
+    expect(await whose([`Wei Wang.zip<${WANGS[1]}`], list)).toBe(WANGS[1]);
   });
 
   test.each([
@@ -359,7 +401,7 @@ describe('a name that two students have in "also"', () => {
   });
 
   test('is no team if one of them has handed in the same lab alone', async () => {
-    expect(await shared(['ww', 'u18'], ['u17|ww', 'u18|ww'])).toEqual({
+    expect(await shared(['ww', 'u18'], ['u17|ww.zip', 'u18|ww.zip'])).toEqual({
       u17: [],
       u18: ['u18'],
       strays: ['ww'],
@@ -367,7 +409,7 @@ describe('a name that two students have in "also"', () => {
   });
 
   test('takes no work from a student whose login ends with it', async () => {
-    expect(await whose(['lab-anna-lee'], ['anna-lee', 'u17|lee', 'u18|lee'])).toBe('anna-lee');
+    expect(await whose(['lab-anna-lee'], ['anna-lee', 'u17|lee/', 'u18|lee/'])).toBe('anna-lee');
   });
 
   test('does not join a folder and a file that the teacher has told apart', async () => {

@@ -31,7 +31,7 @@ const assignment = (students: { [name: string]: Row }, work: { [folder: string]:
     Status: 'Submitted for grading',
     Grade: '',
     'Maximum grade': '10.00',
-    'Last modified (submission)': 'Wednesday, 3 March 2027, 9:00 AM',
+    'Last modified (submission)': 'Tuesday, 3 March 2026, 9:00 AM',
     'Last modified (grade)': '',
     [COMMENT]: '',
     ...cells,
@@ -106,7 +106,7 @@ test('three uploads, with resubmissions, overrides and extensions', async () => 
   work.Tomás_2 = GOOD;
   appendFileSync(
     inOut('decisions.csv'),
-    'Rory,,50,,copied from Oda\nДарья,,,2027-03-03,ill\nPia,,,2999-01-01,abroad\n',
+    'Rory,,50,,copied from Oda\nДарья,,,2026-03-03,ill\nPia,,,2999-01-01,abroad\n',
   );
   const second = await run();
   expect(second).toContain('Oda: the grade 7.50 stays');
@@ -140,13 +140,13 @@ test('three uploads, with resubmissions, overrides and extensions', async () => 
 });
 
 test('late work costs no more than it gains, and a later handout changes nothing', async () => {
-  const early = { 'Last modified (submission)': 'Friday, 26 February 2027, 9:00 AM' };
+  const early = { 'Last modified (submission)': 'Thursday, 26 February 2026, 9:00 AM' };
   const { classFile, sheet, work, inOut, run, upload } = assignment(
     { Oda: early, Pia: early },
     { Oda_1: { ...GOOD, 'seed.txt': '0123456789abcdef\n' }, Pia_2: PART },
   );
   Object.assign(classFile, {
-    due: new Date(2027, 2, 1, 9).toJSON(),
+    due: CLASS.due,
     penalty: { percentPerDay: 5 },
   });
   await run();
@@ -156,12 +156,12 @@ test('late work costs no more than it gains, and a later handout changes nothing
   Object.assign(work, { Oda_1: { 'frames.ts': GOOD['frames.ts'] }, Pia_2: GOOD });
   for (const row of [sheet.Oda, sheet.Pia]) {
     row.Status = 'Submitted for grading - 2 days late';
-    row['Last modified (submission)'] = 'Wednesday, 3 March 2027, 9:00 AM';
+    row['Last modified (submission)'] = 'Tuesday, 3 March 2026, 9:00 AM';
   }
   const second = await run();
   expect(second).toContain('left out lab 01, because this folder is for lab 02');
   expect(second).toContain(
-    'Oda: the punctual version counts, with 100 points, and not the later one, with 85 points less 10% (2 days late)',
+    'Oda: the punctual version counts, with 100 points, and not the later one, which cannot earn more (2 days late)',
   );
   expect(second).toMatch(/Pia: from 85 to 90: new work.*Moodle's scale of 10, from 8.5 to 9/);
   expect(second).not.toContain('was missing');
@@ -176,6 +176,30 @@ test('late work costs no more than it gains, and a later handout changes nothing
   expect(third).toContain('2 results of an earlier run did not change');
   expect(third).toContain('Pia: from 90 to 85: the punctual version of lab 02 counts');
   expect(answersOf('Pia')).toBe(PART['answers.ts']);
+
+  Object.assign(classFile, { penalty: { percentPerDay: 5 } });
+  work.Pia_2 = { ...GOOD, 'frames.ts': `${GOOD['frames.ts']}// tidied\n` };
+  sheet.Pia.Status = 'Submitted for grading - 12 days late';
+  sheet.Pia['Last modified (submission)'] = 'Friday, 13 March 2026, 9:00 AM';
+  const fourth = await run();
+  expect(fourth).toContain('2 results of an earlier run did not change');
+  expect(fourth).toContain('Pia: from 85 to 90: an earlier version of lab 02 counts');
+});
+
+test('before any date, early work is shown, and uploaded once the teacher names its lab', async () => {
+  const { classFile, rowsOf, run, upload } = assignment(
+    { Oda: {}, Pia: {} },
+    { Oda_1: GOOD, Pia_2: STUB },
+  );
+  Object.assign(classFile, { due: '2999-01-01T00:00:00Z', labs: ['01', '02'] });
+  expect(await run()).toMatch(/left out lab 01 and 02, which is not due.* nothing goes to/);
+  expect(rowsOf('marks.csv')).toMatchObject([
+    { points: '', 'lab 01': '', 'lab 02': '100' },
+    { points: '', 'lab 01': '', 'lab 02': '' },
+  ]);
+  expect(upload()).toBe(',');
+  expect(await run('labs', '02')).toContain('Pia: lab 02 has no points, and is not due yet');
+  expect(upload()).toBe('10,');
 });
 
 test("a group gets one mark and one page, under the group's number", async () => {
@@ -185,7 +209,9 @@ test("a group gets one mark and one page, under the group's number", async () =>
     { 'Ramp;D 1 ONeil_3': GOOD, 'Default group': PART },
   );
   writeFiles(inOut(''), { 'decisions.csv': 'student,points,reason\nRory,37,absent' });
-  expect(await run()).toContain('no page Nuri and Pia');
+  const said = await run();
+  expect(said).toContain('no page Nuri and Pia');
+  expect(said).toContain('team Rory: the override does not apply to Oda of the same team');
   expect(upload()).toBe('10,3.7,8.5,8.5');
   expect(await pages()).toEqual({ 'RampD 1 ONeil_3': expect.not.stringMatching(/Oda|Rory|37 of/) });
   expect(readFileSync(inOut('students/Pia/index.html'), 'utf8')).not.toContain('Nuri');

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { afterAll, expect, it } from 'vitest';
 import { labsNamed } from '#labs/harness/class/labs.ts';
+import { clockAt } from '#test/support/clock.ts';
 import { cleanUp, launch, ROOT, temporary } from '#test/support/command.ts';
 import { textOf } from '#test/support/text.ts';
 import { below, commit, gitAt, programsOf, writeFiles } from '../classes.ts';
@@ -24,12 +25,16 @@ const ofPage = (words: string) =>
     .find((line) => line.startsWith('    ') && line.includes(words))
     .trim();
 
-const type = async (cwd: string, command: string) => {
+const type = async (
+  cwd: string,
+  command: string,
+  { timeZone = 'Europe/Berlin', today = '2027-04-10' } = {},
+) => {
   const [program, ...words] = command
     .split(' ')
     .map((word) => (word === 'ADDRESS' ? server : word));
   if (program === 'git') return gitAt('2027-04-01T12:00:00Z', cwd, ...words);
-  const env = { TZ: 'Europe/Berlin' };
+  const env = { TZ: timeZone, ...clockAt(today) };
   const { code, out, err } = await launch(program, ['--silent', ...words], { cwd, env }).ended;
   if (code !== 0) throw new Error(out + err);
   return out.replaceAll(/\s+/g, ' ');
@@ -80,12 +85,32 @@ it('has two handouts, three dates and one mark', async () => {
   await solve(ann, '03', '2027-04-05T12:00:00+02:00');
 
   writeFiles(place, { 'students.csv': 'name,also\nann,ann@example.org\nben,ben@example.org\n' });
-  const mark = () => type(kit, 'npm run grade cohort ../work ../marks moodle');
-  expect(await mark()).toContain(
+  const mark = (options = {}) => type(kit, 'npm run grade cohort ../work ../marks moodle', options);
+  const marks = () => parse(read('marks/marks.csv'), { bom: true, columns: true });
+  const early = await mark({ today: '2027-04-05T20:00Z' });
+  expect(early).toContain('left out lab 03, which is not due before Mon, 5 Apr 2027, 23:59 CEST');
+  expect(early).toContain('early ann: lab 03 has 100 points so far');
+  expect(marks()).toMatchObject([
+    { points: '300', 'points max': '300', 'lab 03': '100' },
+    { points: '180', 'points max': '300', 'lab 03': '' },
+  ]);
+  expect(read('marks/moodle.csv') + read('marks/students/ann/index.html')).not.toMatch(/lab.03/i);
+
+  const due = await mark();
+  expect(due).toContain(
     "ben: lab 02: 31 minutes late by the student's own commit time, which costs 10%",
   );
-  expect(parse(read('marks/marks.csv'), { bom: true, columns: true })).toMatchObject([
-    { points: '400', 'points max': '400', 'raw points': '300', 'minutes late': '', notes: '' },
+  expect(due).toContain("similar ann and ben: lab 02 has the same structure as the kit's solution");
+  expect(read('marks/index.html')).toMatch(/Who needs a look.*Same structure.*To talk about/s);
+  expect(read('marks/students/ann/index.html')).not.toContain('structure as');
+  expect(marks()).toMatchObject([
+    {
+      points: '400',
+      'points max': '400',
+      'raw points': '300',
+      'minutes late': '',
+      notes: expect.stringMatching(/^lab 01 has the same structure/),
+    },
     { points: '180', 'lab 02': '90', 'lab 02 raw': '100', 'lab 02 minutes late': '31' },
   ]);
   expect(read('marks/index.html')).toMatch(/raw, of 300.*<b>180<.*raw 100<\/small> 90/s);
@@ -96,10 +121,11 @@ it('has two handouts, three dates and one mark', async () => {
 
   appendFileSync(
     join(place, 'marks/decisions.csv'),
-    'ben,02,,2027-03-30,ill\nann,,350,,oral exam\n',
+    'ben,02,,2027-03-30T00:30,ill\nann,,350,,oral exam\n',
   );
   commit(ben, { 'labs/mine/lab-02-frames/frames.ts': 'broken' }, '2027-04-09T12:00:00+02:00');
-  const again = await mark();
+  // In Tokyo's zone, the extension would end before ben's commit.
+  const again = await mark({ timeZone: 'Asia/Tokyo' });
   expect(again).toContain('ben: lab 02: the punctual version counts, with 100 points');
   expect(again).toContain('ann: from 400 to 350');
   expect(again).toMatch(/ben: from 180 to 200: .* now none, before 10% for lab 02/);

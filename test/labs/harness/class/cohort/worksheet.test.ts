@@ -53,7 +53,7 @@ test.each([
   ['Montag, 1. März 2027, 21:05', 21],
   ['lunes, 1 de marzo de 2027, 09:05', 9],
 ])('the time in %s', (text, hour) => {
-  expect(moodleTime(text)).toBe(new Date(2027, 2, 1, hour, 5).toISOString());
+  expect(moodleTime(text)).toBe(`2027-03-01T${String(hour).padStart(2, '0')}:05:00`);
 });
 
 const listOf = (text: string) => {

@@ -11,6 +11,7 @@ import {
   type GradedStudent,
 } from '#labs/harness/class/cohort/graded.ts';
 import { writeReport } from '#labs/harness/class/cohort/report.ts';
+import { sameText } from '#labs/harness/class/report/same-text.ts';
 import { gradeStudent } from '#labs/harness/class/grade-student.ts';
 import { concernsOf } from '#labs/harness/class/report/concerns.ts';
 import { stop } from '#labs/harness/grading/grade.ts';
@@ -81,7 +82,7 @@ beforeAll(async () => {
     await gradedOf(ZELDA, handedIn(ZELDA, renamed)),
   ];
   cohort = { labs: [lab], students };
-  await writeReport(out, cohort);
+  await writeReport(out, cohort, await sameText(cohort));
 });
 
 afterAll(async () => {
@@ -91,7 +92,7 @@ afterAll(async () => {
 
 it('writes the same bytes again', async () => {
   const second = path.join(home, 'second');
-  await writeReport(second, cohort);
+  await writeReport(second, cohort, await sameText(cohort));
   expect(written(second)).toEqual(written(out));
 });
 
@@ -135,7 +136,7 @@ it('doubts a check that most students fail', async () => {
     student: { name: `ann ${index}`, also: [] },
   }));
   const many = path.join(home, 'many');
-  await writeReport(many, { labs: [lab], students, withSemicolon: true });
+  await writeReport(many, { labs: [lab], students, withSemicolon: true }, []);
   const page = readFileSync(path.join(many, 'index.html'), 'utf8');
   expect(page).toMatch(new RegExp(`<b>${mutant.killedBy}</b> [^<]+: 5 of 5 failed`));
   expect(readFileSync(path.join(many, 'marks.csv'), 'utf8')).toContain('\r\nann 0;;');

@@ -209,7 +209,8 @@ describe('answers that fit every student', () => {
       'lib/a.ts': read(solutionOf(lab), 'answers.ts'),
     };
     const out = temporary();
-    await writeReport(out, { labs: [lab], students: [await studentOf(lab, 'ann', files, [lab])] });
+    const cohort = { labs: [lab], students: [await studentOf(lab, 'ann', files, [lab])] };
+    await writeReport(out, cohort, await sameText(cohort));
     expect(read(out, 'same-text.csv')).toContain(
       '02,ann,"answers that fit every student: 02.9, 02.10",\r\n',
     );

@@ -15,7 +15,7 @@ itWithGit('reads the time of a late commit, and the version before it', async ()
   for (const time of [early, late])
     commit(clone, { [`${lab.name}/frames.ts`]: `// ${time}` }, time);
   const { commitTimes, clones } = await takeSubmission([clone], temporary(), [lab]);
-  expect(commitTimes.get(lab)).toEqual({ authored: late, committed: late });
-  const version = await clones[0].punctualVersion(lab, (time) => time < late);
-  expect(version.commitTime).toBe(early);
+  expect(commitTimes.get(lab)).toMatchObject({ authored: late, committed: late });
+  const version = await clones[0].lastVersion(lab, (time) => time < late);
+  expect(version.time.authored).toBe(early);
 });

@@ -23,7 +23,7 @@ const git = (words: string) => gitAt(LATE, clone, ...words.split(' '));
 const taken = (folder = clone) => takeSubmission([folder], temporary(), [LAB]);
 const timeIn = async (folder = clone) => (await taken(folder)).commitTimes.get(LAB);
 const punctualText = async () => {
-  const version = await (await taken()).clones[0].punctualVersion(LAB, (time) => time <= DUE);
+  const version = await (await taken()).clones[0].lastVersion(LAB, (time) => time <= DUE);
   return version && readFileSync(join(version.folderOf(LAB), 'hélper [1].ts'), 'utf8');
 };
 
@@ -55,7 +55,7 @@ it.each([
   ['a checkout on Windows', () => writeFiles(clone, ofLab({ 'hélper [1].ts': 'export {};\r\n' }))],
 ])('stays after %s', async (_, act) => {
   act();
-  expect(await timeIn()).toEqual({ authored: EARLY, committed: EARLY });
+  expect(await timeIn()).toMatchObject({ authored: EARLY, committed: EARLY });
 });
 
 it.each(['status', 'merge --no-commit handout'])(
@@ -63,7 +63,7 @@ it.each(['status', 'merge --no-commit handout'])(
   async (words) => {
     git(words);
     commit(clone, CHANGE, LATE);
-    expect(await timeIn()).toEqual({ authored: LATE, committed: LATE });
+    expect(await timeIn()).toMatchObject({ authored: LATE, committed: LATE });
   },
 );
 
@@ -81,7 +81,7 @@ it("is not that of the kit's file which was copied", async () => {
 
 it('has both times after a rebase', async () => {
   git('rebase handout');
-  expect(await timeIn()).toEqual({ authored: EARLY, committed: LATE });
+  expect(await timeIn()).toMatchObject({ authored: EARLY, committed: LATE });
 });
 
 it('is not known for uncommitted work', async () => {
@@ -103,7 +103,7 @@ it('is read without the settings and replacements of the clone', async () => {
   commit(clone, CHANGE, LATE);
   git('replace HEAD HEAD~1');
   appendFileSync(join(clone, '.git/config'), '[no git can read this');
-  expect(await timeIn()).toEqual({ authored: LATE, committed: LATE });
+  expect(await timeIn()).toMatchObject({ authored: LATE, committed: LATE });
 });
 
 /** Git has had the format reftable since 2.45. */
@@ -117,7 +117,7 @@ it.for([
   clone = temporary();
   git(`init ${format}`);
   commit(clone, ofLab(WORK), EARLY);
-  expect(await timeIn()).toEqual({ authored: EARLY, committed: EARLY });
+  expect(await timeIn()).toMatchObject({ authored: EARLY, committed: EARLY });
   commit(clone, CHANGE, LATE);
   expect(await punctualText()).toBe('export {};\n');
 });
@@ -141,9 +141,9 @@ it('is that of the first archive with these files', async () => {
   clone = temporary();
   await commitZip(WORK, EARLY);
   await commitZip({ ...WORK, 'notes.txt': 'next lab' }, LATE);
-  expect(await timeIn()).toEqual({ authored: EARLY, committed: EARLY });
+  expect(await timeIn()).toMatchObject({ authored: EARLY, committed: EARLY });
   await commitZip({ ...WORK, 'hélper [1].ts': 'export const late = 1;\n' }, LATE);
-  expect(await timeIn()).toEqual({ authored: LATE, committed: LATE });
+  expect(await timeIn()).toMatchObject({ authored: LATE, committed: LATE });
   expect(await punctualText()).toBe('export {};\n');
 });
 

@@ -1,6 +1,6 @@
 /**
- * Recovers the labs that were handed in on time from a folder of marks that an earlier release wrote. Such a release
- * kept only the files and marks of its last run.
+ * Recovers versions of labs from a folder of marks whose history does not list them, because an earlier release wrote
+ * it. Such a folder still has the files and marks of its last run.
  */
 import { cpSync, existsSync } from 'node:fs';
 import path from 'node:path';
@@ -9,28 +9,40 @@ import { listed } from '../../../context/layout.ts';
 import type { Grade } from '../../document.ts';
 import { codeOf } from '../../submissions/stubs.ts';
 import { isWritten } from '../../submissions/submission.ts';
+import { deadlineOf } from '../deadline.ts';
 import type { Entrant, Entrants } from '../entrants.ts';
-import type { Kept } from '../history.ts';
-import { gradeFileOf, marksIn, type MarksRow, storedGrade } from '../last-run.ts';
-import { deadlineOf } from '../lateness.ts';
-import { copyOf, sourceOf } from './kept.ts';
+import type { History, Kept } from '../history.ts';
+import { gradeFileOf, marksIn, type MarksRow, partnersIn, storedGrade } from '../last-run.ts';
+import type { Arrival } from '../lateness.ts';
+import { copyOf, type KeptVersions, sourceOf } from './kept.ts';
+
+/** Returns when the work of the earlier run came, or undefined if it is not to be recovered. */
+type ArrivalIn = (
+  grade: Grade,
+  row: MarksRow,
+  entrant: Entrant,
+  lab: Lab,
+  due: string | undefined,
+) => Arrival | undefined;
 
 /**
  * Returns the time or deadline to record for work of the earlier run, or undefined if the work may have been late. That
  * run did not store Moodle's time. But the row of marks.csv then has the student's number, and a note if the work was
  * late.
  */
-const punctualityIn = (
-  { submission: { kind, handedIn } }: Grade,
-  row: MarksRow,
-  { own }: Entrant,
-  due: string | undefined,
-): Pick<Kept, 'time' | 'due'> | undefined => {
+const punctualityIn: ArrivalIn = ({ submission: { kind, handedIn } }, row, { own }, _, due) => {
   const notes = row('notes');
   if (kind === 'git' && own.some(({ sender }) => sender.platform)) return undefined;
   if (/time is not known|is reopened/.test(notes)) return undefined;
   if (handedIn) return due ? { time: handedIn } : undefined;
   return row('platform id') === '' || /\blate\b/.test(notes) ? undefined : { ...(due && { due }) };
+};
+
+/** Git needs no record of a late version, because its history has it. */
+const latenessIn: ArrivalIn = (_, row, { taken }, lab, due) => {
+  const lateMinutes = Number(row(`lab ${lab.number} minutes late`));
+  const isInGit = taken.clones?.length && row('notes').includes('own commit time');
+  return lateMinutes > 0 && !isInGit ? { ...(due && { due }), lateMinutes } : undefined;
 };
 
 /**
@@ -39,21 +51,17 @@ const punctualityIn = (
  * the submission to another student.
  */
 const isMatchedAlike = ({ student, partners }: Entrant, row: MarksRow): boolean => {
-  const team = /^handed in with ([^;]+)/.exec(row('notes'))?.[1] ?? '';
   const also = new Set(student.also.join(' ').split(' '));
   return (
-    team === listed(partners.map(({ name }) => name)) &&
+    partnersIn(row) === listed(partners.map(({ name }) => name)) &&
     row('also')
       .split(' ')
       .every((word) => word === '' || also.has(word))
   );
 };
 
-/**
- * Copies the punctual labs of the earlier run before this run replaces them, and returns their records. A new folder
- * has none.
- */
-export const keptByEarlierRelease = async (out: string, all: Entrants): Promise<Kept[]> => {
+/** Copies labs of the earlier run before this run replaces them, and returns their records. A new folder has none. */
+const recovered = async (out: string, all: Entrants, arrivalIn: ArrivalIn): Promise<Kept[]> => {
   const { entrants, labs, classFile } = all;
   const rows = (await marksIn(out))?.rows;
   const grades = new Map(
@@ -84,15 +92,25 @@ export const keptByEarlierRelease = async (out: string, all: Entrants): Promise<
       // An unchanged submission needs no record, because this run judges it by the current times.
       if (upload === codeOf(taken.submission.files, ...labs)) continue;
       const code = codeOf(grade.submission.files, lab);
-      const punctuality = punctualityIn(grade, row, entrant, deadlineOf(entrant, classFile, lab));
+      const arrival = arrivalIn(grade, row, entrant, lab, deadlineOf(entrant, classFile, lab));
       const folder = path.join(path.dirname(gradeFileOf(out, student.name)), lab.name);
-      if (!punctuality || !existsSync(folder) || moved.has(code) || !isMatchedAlike(entrant, row))
+      if (!arrival || !existsSync(folder) || moved.has(code) || !isMatchedAlike(entrant, row))
         continue;
       const from = own.map(sourceOf);
-      const kept = { student: student.name, lab: lab.number, code, upload, ...punctuality, from };
+      const kept = { student: student.name, lab: lab.number, code, upload, ...arrival, from };
       cpSync(folder, copyOf(out, kept, lab), { recursive: true });
       records.push(kept);
     }
   }
   return records;
 };
+
+/** The versions that earlier runs have kept in this folder, whichever release made these runs. */
+export const keptBefore = async (
+  out: string,
+  all: Entrants,
+  history: History | undefined,
+): Promise<KeptVersions> => ({
+  punctual: history?.punctual ?? (await recovered(out, all, punctualityIn)),
+  late: history?.late ?? (await recovered(out, all, latenessIn)),
+});

@@ -1,4 +1,4 @@
-/** Which files of an earlier run count as a student's punctual version, and which version is the better one. */
+/** Which earlier versions of a lab may count, which of them are graded, and which is the best. */
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
@@ -7,10 +7,10 @@ import { takeAll } from '#labs/harness/class/cohort/entrants.ts';
 import { flagsIn } from '#labs/harness/class/cohort/flags.ts';
 import { labsOfFolder } from '#labs/harness/class/cohort/last-run.ts';
 import { readClassList } from '#labs/harness/class/cohort/list.ts';
-import { betterOf } from '#labs/harness/class/cohort/punctual/better.ts';
-import { keptByEarlierRelease } from '#labs/harness/class/cohort/punctual/earlier-release.ts';
-import { withPunctualVersions } from '#labs/harness/class/cohort/punctual/find.ts';
-import { keepPunctual } from '#labs/harness/class/cohort/punctual/kept.ts';
+import { bestVersionOf } from '#labs/harness/class/cohort/versions/best.ts';
+import { keptBefore } from '#labs/harness/class/cohort/versions/earlier-release.ts';
+import { withCandidates } from '#labs/harness/class/cohort/versions/find.ts';
+import { keepVersions } from '#labs/harness/class/cohort/versions/kept.ts';
 import { labsNamed } from '#labs/harness/class/labs.ts';
 import { cleanUp, temporary } from '#test/support/command.ts';
 import { CLASS, writeFiles } from '../classes.ts';
@@ -18,7 +18,7 @@ import { CLASS, writeFiles } from '../classes.ts';
 afterAll(cleanUp);
 
 const [LAB] = labsNamed('02');
-const at = (day: number) => new Date(2027, 2, day, 9).toISOString().replace('.000', '');
+const at = (day: number) => `2026-03-${String(day).padStart(2, '0')}T09:00:00Z`;
 const TERM = { ...CLASS, due: at(5), penalty: { percentPerDay: 10 } };
 const [EARLY, LATE] = [3, 7];
 
@@ -35,9 +35,9 @@ const HEADING =
 const moodle = (
   day: number,
   text: string,
-  status = day > 5 ? 'Submitted for grading - 2 days late' : 'Submitted for grading',
+  status = day > 5 ? `Submitted for grading - ${day - 5} days late` : 'Submitted for grading',
 ): Run => [
-  `${HEADING}\nParticipant 1,ann,${status},,"${day} March 2027, 9:00 AM",-\n`,
+  `${HEADING}\nParticipant 1,ann,${status},,"${day} March 2026, 9:00 AM",-\n`,
   { ann_1_assignsubmission_file: text },
 ];
 
@@ -57,17 +57,31 @@ const after = async (runs: Run[], out = temporary(), between = () => {}) => {
   for (const run of runs) {
     between();
     entrants = await entrantsOf(run);
-    records = keepPunctual(out, entrants, records ?? (await keptByEarlierRelease(out, entrants)));
+    records = keepVersions(out, entrants, await keptBefore(out, entrants, records));
   }
-  return withPunctualVersions(entrants, records, out, temporary());
+  return withCandidates(entrants, [...records.punctual, ...records.late], out, temporary());
 };
 
-/** The text of ann's punctual version, or else the penalty of her only one. */
+const framesOf = (taken) => readFileSync(join(taken.folderOf(LAB), 'frames.ts'), 'utf8');
+
+/** The texts of ann's earlier versions, each with its late day if it has one, or else the penalty of her only one. */
 const outcomeOf = (all) => {
   const [ann] = all.entrants;
-  const folder = ann.punctual.get(LAB)?.folderOf(LAB);
-  if (folder) return readFileSync(join(folder, 'frames.ts'), 'utf8');
-  return adjustmentsOf(ann, all)[0].penaltyPercent;
+  const earlier = ann.candidates
+    .get(LAB)
+    .map(({ taken, lateness }) => framesOf(taken) + (lateness.lateMinutes / 1440 || ''));
+  return earlier.join(' ') || adjustmentsOf(ann, all)[0].penaltyPercent;
+};
+
+/** ann's best version if each text earns these points, and the texts in the order of their grading. */
+const bestOf = async (all, points: { [text: string]: number }, verdict = 'pass') => {
+  const graded = [];
+  const { entrant } = await bestVersionOf(all.entrants[0], LAB, all.classFile.penalty, (each) => {
+    graded.push(framesOf(each.taken));
+    const checks = [{ verdict }];
+    return Promise.resolve({ points: points[graded.at(-1)], pointsMax: 100, checks });
+  });
+  return { entrant, graded: graded.join(' '), text: framesOf(entrant.taken) };
 };
 
 const assigned = (owner: string, day: number, work: Run[1]): Run => [
@@ -81,7 +95,21 @@ it.each<[string, Run[], string | number]>([
   ['two late uploads', [moodle(EARLY, 'a'), moodle(LATE, 'b'), moodle(LATE, 'c')], 'a'],
   ['two punctual ones', [moodle(EARLY, 'a'), moodle(4, 'b'), moodle(LATE, 'c')], 'b'],
   ['no late one', [moodle(EARLY, 'a'), moodle(4, 'b')], 0],
-  ['no punctual one', [moodle(6, 'a'), moodle(LATE, 'b')], 20],
+  ['no punctual one', [moodle(6, 'a'), moodle(LATE, 'b')], 'a1'],
+  ['three days', [moodle(EARLY, 'a'), moodle(6, 'b'), moodle(7, 'c'), moodle(9, 'd')], 'a b1 c2'],
+  ['the same late files again', [moodle(6, 'a'), moodle(9, 'a')], 10],
+  ['an old worksheet of late work', [moodle(6, 'a'), moodle(6, 'b'), moodle(9, 'c')], 'a1'],
+  ['a later date', [moodle(4, 'a'), moodle(6, 'b'), withDue(6, moodle(9, 'c'))], 'b'],
+  ['a corrected late time', [listed(6, 'a'), listed(8, 'a'), listed(9, 'b')], 'a3'],
+  [
+    'a date that only Moodle has',
+    [moodle(6, 'a'), moodle(9, 'b')].map(([list, work]) => [
+      list,
+      work,
+      { ...TERM, due: undefined },
+    ]),
+    'a1',
+  ],
   ['a late upload without the lab', [moodle(EARLY, 'a'), moodle(LATE, '')], 'a'],
   ['the same files again', [moodle(EARLY, 'a'), moodle(LATE, 'a')], 0],
   ['an old worksheet', [moodle(EARLY, 'a'), moodle(EARLY, 'b'), moodle(LATE, 'b')], 'a'],
@@ -90,7 +118,7 @@ it.each<[string, Run[], string | number]>([
   ["the teacher's times", [listed(EARLY, 'a'), listed(LATE, 'b')], 'a'],
   ['a corrected time', [listed(EARLY, 'a'), listed(LATE, 'a'), listed(LATE, 'b')], 20],
   ['a time that was not known', [listed(undefined, 'a'), listed(LATE, 'b')], 20],
-  ['a date that was too late', [withDue(9, listed(6, 'a')), listed(LATE, 'b')], 20],
+  ['a date that was too late', [withDue(9, listed(6, 'a')), listed(LATE, 'b')], 'a1'],
   ['another name of the file', [listed(EARLY, 'a'), listed(LATE, 'b', 'ann (1)')], 'a'],
   [
     "Canvas's mark",
@@ -121,18 +149,19 @@ it('leaves the mark empty if the copy is gone', async () => {
   const remove = () => rmSync(join(out, 'punctual'), { recursive: true, force: true });
   const all = await after([moodle(EARLY, 'a'), moodle(LATE, 'b')], out, remove);
   const text = expect.stringMatching(/punctual\/ann\/.* changed or deleted/);
-  const flags = flagsIn(all)(all.entrants[0], { labs: [{ checks: [] }] });
+  const { entrant } = await bestOf(all, { b: 100 });
+  const flags = flagsIn(all)(entrant, { labs: [{ checks: [] }] });
   expect(flags).toContainEqual({ kind: 'files', text, empties: [LAB] });
 });
 
 describe('a folder of an earlier release', () => {
-  const folderWith = async (notes: string, also = '') => {
+  const folderWith = async (notes: string, also = '', minutesLate = '') => {
     const out = temporary();
     const { submission } = (await entrantsOf(moodle(EARLY, 'a'))).entrants[0].taken;
     const sum = { points: 0, pointsMax: 0, labs: [], complete: true, questions: 'class' };
     const grade = { schema: 'murmuration/grade/1', kit: { version: '', checks: '' }, ...sum };
     writeFiles(out, {
-      'marks.csv': `student,also,points,lab 02,notes,platform id\nann,${also},80,80,${notes},Participant 1\n`,
+      'marks.csv': `student,also,points,lab 02,notes,platform id,lab 02 minutes late\nann,${also},80,80,${notes},Participant 1,${minutesLate}\n`,
       'students/ann/grade.json': JSON.stringify({ ...grade, student: 'ann', submission }),
       [`students/ann/${LAB.name}/frames.ts`]: 'a',
     });
@@ -142,6 +171,11 @@ describe('a folder of an earlier release', () => {
   it('keeps its labs', async () => {
     expect(await labsOfFolder(await folderWith(''))).toEqual([LAB]);
     expect(await labsOfFolder(temporary())).toBeUndefined();
+  });
+
+  it('keeps the late version of its last run', async () => {
+    const out = await folderWith('1 day late', '', '1440');
+    expect(outcomeOf(await after([moodle(9, 'b')], out))).toBe('a1');
   });
 
   it.each([
@@ -159,28 +193,26 @@ describe('a folder of an earlier release', () => {
 });
 
 it.each([
-  [90, 100, 'pass', 90, 0],
-  [70, 100, 'pass', 100, 20],
-  [80, 100, 'pass', 100, 20],
-  [0, 100, 'environment', 0, 0],
-])(
-  'of %d punctual and %d late points (%s), %d count, less %d%%',
-  async (early, late, verdict, points, penalty) => {
-    const all = await after([moodle(EARLY, 'a'), moodle(LATE, 'b')]);
-    const gradeOf = (each: number, checks = []) => ({
-      labs: [{ lab: '02', points: each, pointsMax: 100, checks }],
-    });
-    const { entrant, grade } = betterOf(
-      all.entrants[0],
-      all,
-      gradeOf(late),
-      gradeOf(early, [{ verdict }]),
-    );
-    expect([grade.points, adjustmentsOf(entrant, all)[0].penaltyPercent]).toEqual([
-      points,
-      penalty,
-    ]);
-    const text = readFileSync(join(entrant.taken.folderOf(LAB), 'frames.ts'), 'utf8');
-    expect(text).toBe(penalty === 0 ? 'a' : 'b');
-  },
-);
+  [{ a: 90 }, 'a', 'a', 0],
+  [{ a: 50, b: 100 }, 'a b', 'b', 10],
+  [{ a: 85, b: 90 }, 'a b', 'a', 0],
+  [{ a: 70, b: 0, c: 100 }, 'a b c', 'c', 20],
+  [{ a: 72, b: 80, c: 90 }, 'a b c', 'a', 0],
+])('with the points %j, "%s" are graded, and %s counts', async (points, order, best, penalty) => {
+  const all = await after([moodle(EARLY, 'a'), moodle(6, 'b'), moodle(LATE, 'c')]);
+  const { entrant, graded, text } = await bestOf(all, points);
+  const [{ penaltyPercent }] = adjustmentsOf(entrant, all);
+  expect([graded, text, penaltyPercent]).toEqual([order, best, penalty]);
+});
+
+it('grades the newest version first if lateness costs nothing', async () => {
+  const free = ([list, work]: Run): Run => [list, work, { ...TERM, penalty: undefined }];
+  const all = await after([moodle(EARLY, 'a'), moodle(6, 'b'), moodle(LATE, 'c')].map(free));
+  expect(await bestOf(all, { c: 100 })).toMatchObject({ graded: 'c', text: 'c' });
+  expect(await bestOf(all, { c: 0, b: 100 })).toMatchObject({ graded: 'c b', text: 'b' });
+});
+
+it('chooses a version that was not graded to the end, so that the mark stays empty', async () => {
+  const all = await after([moodle(EARLY, 'a'), moodle(LATE, 'b')]);
+  expect(await bestOf(all, { a: 0 }, 'environment')).toMatchObject({ graded: 'a', text: 'a' });
+});
