@@ -212,10 +212,12 @@ const statusFlags = (entrant: Entrant, { labs, classFile }: Entrants, grade: Gra
   if (status && !state) flag(`the kit does not know Moodle's status "${status}"`);
   if (extension) flag(extension, !isOverdue);
   if (flags.some(({ empties }) => empties?.length)) return flags;
-  const open = labs.filter(
-    (lab, place) =>
-      isPending(deadlineOf(entrant, classFile, lab)) && grade.labs[place]!.points === 0,
-  );
+  const isOpen = (lab: Lab): boolean => {
+    const due = deadlineOf(entrant, classFile, lab);
+    // If Moodle calls the work overdue, only an extension keeps it open.
+    return isPending(due) && !(isOverdue && due === dueOf(classFile, lab));
+  };
+  const open = labs.filter((lab, place) => isOpen(lab) && grade.labs[place]!.points === 0);
   const byText = grouped(open, (lab) => [
     isPending(dueOf(classFile, lab))
       ? `lab ${lab.number} has no points, and is not due yet`
@@ -271,7 +273,8 @@ export const similarFlags = ({ student, partners }: Entrant, groups: readonly Sa
     const original = kit
       ? `the kit's ${kit}`
       : `the work of ${few(others.map(({ name }) => name))}`;
-    const text = `lab ${lab.number} has the same structure as ${original} (${Math.round(100 * share)}%)`;
+    const percent = `${Math.round(100 * share)}%${share < 1 && students.length > 1 ? ' or more' : ''}`;
+    const text = `lab ${lab.number} has the same structure as ${original} (${percent})`;
     return [{ kind: 'similar', text }];
   });
 

@@ -70,7 +70,7 @@ export const zoneLines = ({ entrants, labs, classFile }: Entrants): readonly str
   );
   if (classFile?.timeZone || !isNeeded) return [];
   const advice = classFile
-    ? `If that is wrong, add a line like this to class.json, after its first line: "timeZone": "Europe/Berlin",`
+    ? 'If that is wrong, add the zone of your class to class.json, such as "timeZone": "Europe/Berlin".'
     : 'If that is wrong, write them like 2027-03-01T23:59+01:00.';
   return line('zone', `times without a zone are read in ${zonesText(classFile, labs)}. ${advice}`);
 };

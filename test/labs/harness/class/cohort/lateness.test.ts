@@ -194,6 +194,8 @@ it("gives no 0 before the class's date, or before the student's own", () => {
   expect(graded({ classFile: { ...TERM, due }, written: [FIRST] }).labs).toEqual([80, undefined]);
   expect(graded({ student: { due }, written: [FIRST] }).labs).toEqual([80, undefined]);
   expect(graded({ written: [FIRST] }).labs).toEqual([80, 0]);
+  const student = { worksheet: { isOverdue: true } };
+  expect(graded({ classFile: { ...TERM, due }, student, written: [FIRST] }).labs).toEqual([80, 0]);
 });
 
 describe('a decision', () => {

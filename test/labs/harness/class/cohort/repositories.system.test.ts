@@ -48,7 +48,7 @@ const run = async ({ decisions = [], student = {}, classFile = TERM } = {}) => {
   const flags = flagsIn(all)(best.entrant, { labs: [best.result] });
   return {
     graded,
-    isEmpty: flags.some(({ empties }) => empties.length > 0),
+    isEmpty: flags.some(({ empties = [] }) => empties.length > 0),
     notes: flags.map(({ text }) => text).join('; '),
   };
 };
