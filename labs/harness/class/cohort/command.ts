@@ -11,12 +11,12 @@ import { unreadFieldLines } from '../../context/schedule.ts';
 import { findSandbox, SANDBOX_LIMITS } from '../../grading/node/sandbox.ts';
 import type { Command } from '../command.ts';
 import { temporaryFolder } from '../temporary-folder.ts';
-import { grouped } from '../report/grouped.ts';
 import { changesSince, decidedOf } from './changes.ts';
 import { zonesText } from './deadline.ts';
 import { DECISIONS_FILE, offerDecisions, readDecisions } from './decisions.ts';
-import { takeAll, withoutEarlyLabs } from './entrants.ts';
-import { type Flag, similarFlags, strayText } from './flags.ts';
+import { withEarlyLabs, withoutEarlyLabs } from './early-labs.ts';
+import { takeAll } from './entrants.ts';
+import { type Flag, strayText } from './flags.ts';
 import {
   type Cohort,
   type GradedStudent,
@@ -42,6 +42,7 @@ import { withReadings } from './readings.ts';
 import { checkReport, writeReport } from './report.ts';
 import { readRequest, type CohortRequest, optionSpec } from './request.ts';
 import { gradeAll } from './run.ts';
+import { withSimilarFlags } from './similar.ts';
 import { checkTimesReadable } from './unknown-worksheet.ts';
 import { emptyLabLines, uploadLines } from './upload/lines.ts';
 import {
@@ -79,7 +80,7 @@ const marksOf = (out: string, { students, strays = [], changes = [] }: Cohort) =
 const readClass = async (request: CohortRequest) => {
   const { out, platform } = request;
   checkTimesReadable(request.list, request.classFile);
-  const taken = await takeAll(request, temporaryFolder());
+  const taken = withEarlyLabs(await takeAll(request, temporaryFolder()), request.areLabsNamed);
   const students = taken.entrants.map(({ student }) => student);
   const names = students.map(({ name }) => name);
   const { labs } = withoutEarlyLabs(taken);
@@ -112,22 +113,9 @@ const withPlatformFlags = (graded: GradedStudent, uploads: readonly Upload[]): G
   return { ...graded, flags: [...graded.flags, ...flags] };
 };
 
-/** Compares the programs, and returns the findings and the students with flags for them. */
-const compared = async (labs: Cohort['labs'], students: Cohort['students']) => {
-  // The import is lazy, because this module loads a compiler, which `help` does not need.
-  const { sameText } = await import('../report/same-text.ts');
-  const groups = await sameText({ labs, students });
-  const groupsOf = grouped(groups, (group) => group.students);
-  const flagged = students.map((each) => ({
-    ...each,
-    flags: [...each.flags, ...similarFlags(each, groupsOf.get(each) ?? [])],
-  }));
-  return { groups, students: flagged };
-};
-
 const run: Command['run'] = async (args, { places, note, say }) => {
   const request = await readRequest(args, places);
-  const { out, classFile, withSemicolon, areLabsNamed = false } = request;
+  const { out, classFile, withSemicolon, areLabsNamed } = request;
   const { decisions, layouts, history, lastRun, ...read } = await readClass(request);
   mkdirSync(path.join(out, 'students'), { recursive: true });
   const { entrants: taken, readings } = await withReadings(read.entrants, history?.readings ?? []);
@@ -159,7 +147,10 @@ const run: Command['run'] = async (args, { places, note, say }) => {
     onGraded: (progress) => note(progressLine(progress)),
     onReplaced: (file) => replaced.push(file),
   });
-  const { groups, students } = await compared(counting.labs, results);
+  // The import is lazy, because this module loads a compiler, which `help` does not need.
+  const { sameText } = await import('../report/same-text.ts');
+  const groups = await sameText({ labs: counting.labs, students: results });
+  const students = withSimilarFlags(results, groups);
   const uploads = layouts.map((layout) =>
     entrants.isPreview ? emptyUploadOf(layout, students) : uploadOf(layout, students, read.written),
   );

@@ -6,13 +6,11 @@ import path from 'node:path';
 import { Fault } from '#contracts/faults.ts';
 import { LABS, type Lab } from '#labs/catalog.ts';
 import { type ClassFile, isOfClass } from '#labs/harness/context/class-file.ts';
-import { dueOf } from '../../context/schedule.ts';
 import { labsOfClass } from '../labs.ts';
 import { NAME_DAMAGED } from '../submissions/contents.ts';
 import { ARCHIVE } from '../submissions/layout.ts';
 import { isWritten, type Taken, takeSubmission } from '../submissions/submission.ts';
 import { type TakenFiles, takeFiles } from '../submissions/take-files.ts';
-import { isPending } from './deadline.ts';
 import type { Decision } from './decisions.ts';
 import type { Reading } from './history.ts';
 import type { Listed } from './list.ts';
@@ -30,8 +28,6 @@ export interface Download {
   readonly labs: readonly Lab[] | undefined;
   /** Whether the labs come from an earlier run, because the teacher named none. */
   readonly areLabsKept?: boolean;
-  /** Whether the teacher named the labs, in this run or in an earlier one. They then count before their dates too. */
-  readonly areLabsNamed?: boolean;
   readonly werePartners?: WerePartners;
   /** The class list. If it is undefined, the students are derived from the submissions. */
   readonly list: readonly Listed[] | undefined;
@@ -86,25 +82,6 @@ export interface Entrants extends Omit<Owners, 'owners'>, Pick<Download, 'classF
   /** The labs that would count in a new folder, and do not count in this one. */
   readonly labsLeftOut?: readonly Lab[];
 }
-
-/** The same class with only the labs that count now. */
-export const withoutEarlyLabs = (all: Entrants): Entrants => ({
-  ...all,
-  labs: all.labs.filter((lab) => !all.earlyLabs?.includes(lab)),
-});
-
-/**
- * Finds the labs that wait for their dates. A worksheet of Moodle belongs to one assignment, so with a single lab it
- * names that lab.
- */
-const waitingOf = (
-  labs: readonly Lab[],
-  { classFile, areLabsNamed, list }: Download,
-): Pick<Entrants, 'earlyLabs' | 'isPreview'> => {
-  if (areLabsNamed || (labs.length === 1 && list?.[0]?.worksheet)) return {};
-  const earlyLabs = labs.filter((lab) => isPending(dueOf(classFile, lab)));
-  return earlyLabs.length === labs.length ? { isPreview: true } : { earlyLabs };
-};
 
 const opened = (delivery: Delivery, taken: TakenFiles, labs: readonly Lab[]): Opened => {
   const filesOf = (lab: Lab): string =>
@@ -191,5 +168,5 @@ export const takeAll = async (request: Download, into: string): Promise<Entrants
     const uploads = owner.own.flatMap(({ delivery }) => delivery.uploads);
     entrants.push({ ...owner, taken: await takeSubmission(uploads, nextFolder(), labs) });
   }
-  return { entrants, labs, ...waitingOf(labs, request), labsLeftOut, strays, roster, classFile };
+  return { entrants, labs, labsLeftOut, strays, roster, classFile };
 };

@@ -9,7 +9,6 @@ import { dueOf } from '../../context/schedule.ts';
 import { hasBrokenAnswers, hasTimedOut, needsNewerNode } from '../../grading/result.ts';
 import type { Grade } from '../document.ts';
 import { grouped } from '../report/grouped.ts';
-import type { SameText } from '../report/same-text.ts';
 import { adjustmentsOf, doubtTexts, lateTexts, versionTexts } from './adjustments.ts';
 import { deadlineOf, extensionOf, isPending, minutesAfter } from './deadline.ts';
 import { DECISIONS_FILE, labsOverridden } from './decisions.ts';
@@ -48,7 +47,8 @@ export const TO_ASSIGN =
 /** A message names at most this many files, students or checks for one reason. */
 const NAMED_MAX = 3;
 
-const few = (names: readonly string[]): string => {
+/** Lists the first few names, and counts the others. */
+export const few = (names: readonly string[]): string => {
   const more = names.length - NAMED_MAX;
   return listed(more > 0 ? [...names.slice(0, NAMED_MAX), `${more} more`] : names);
 };
@@ -235,7 +235,7 @@ const teamFlags = (entrant: Entrant, team: readonly Entrant[], all: Entrants): F
     decisions.flatMap(labsOverridden);
   const hasLessTime = (other: Entrant, lab: Lab): boolean => {
     const [own, theirs] = [entrant, other].map((each) => deadlineOf(each, all.classFile, lab));
-    return own !== undefined && minutesAfter(theirs, own) > 0;
+    return own !== undefined && (theirs === undefined || minutesAfter(theirs, own) > 0);
   };
   const lacking = {
     override: team.filter((other) =>
@@ -250,33 +250,6 @@ const teamFlags = (entrant: Entrant, team: readonly Entrant[], all: Entrants): F
       text: `the ${decision} does not apply to ${listed(others.map(({ student }) => student.name))} of the same team. If it should, give each member a row in ${DECISIONS_FILE}`,
     }));
 };
-
-/** Flags work on labs that do not count before their dates. */
-export const earlyFlags = (earlyPoints: ReadonlyMap<Lab, number>): Flag[] =>
-  [...earlyPoints].map(([{ number }, points]) => ({
-    kind: 'early',
-    text: `lab ${number} has ${points} points so far, and counts after its date`,
-  }));
-
-/**
- * Flags a program with the structure of one of the kit's, or of a student's outside the team. The points stay, because
- * similarity proves nothing.
- *
- * @param groups The findings that name this student.
- */
-export const similarFlags = ({ student, partners }: Entrant, groups: readonly SameText[]): Flag[] =>
-  groups.flatMap(({ lab, students, kit, share, answers }) => {
-    const others = students
-      .map((other) => other.student)
-      .filter((other) => other !== student && !partners.includes(other));
-    if (answers !== undefined || (kit === undefined && others.length === 0)) return [];
-    const original = kit
-      ? `the kit's ${kit}`
-      : `the work of ${few(others.map(({ name }) => name))}`;
-    const percent = `${Math.round(100 * share)}%${share < 1 && students.length > 1 ? ' or more' : ''}`;
-    const text = `lab ${lab.number} has the same structure as ${original} (${percent})`;
-    return [{ kind: 'similar', text }];
-  });
 
 /** Applies the teacher's decisions to the flags: a lab whose points the teacher has set always has a mark. */
 const decided = ({ decisions = [] }: Entrant, flags: readonly Flag[]): readonly Flag[] => {

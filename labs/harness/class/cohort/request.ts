@@ -46,6 +46,8 @@ export const optionSpec: OptionSpec = {
 
 export interface CohortRequest extends Download {
   readonly out: string;
+  /** Whether the teacher named the labs, in this run or in an earlier one. They then count before their dates too. */
+  readonly areLabsNamed: boolean;
   /** The platform that gets a table of the marks. */
   readonly platform: Platform | undefined;
   /** The columns of the class list that have no effect. */

@@ -183,6 +183,6 @@ export const moodleTime = (text = ''): string | undefined => {
     /\b(\d\d?)\D+(\d{4})\D+(\d\d?):(\d\d)\s?([ap]m)?/.exec(lower) ?? [];
   if (month === undefined || day === undefined) return undefined;
   const hours = half ? (Number(hour) % 12) + (half === 'pm' ? 12 : 0) : Number(hour);
-  const time = Date.UTC(Number(year), MONTHS.get(month)!, Number(day), hours, Number(minute));
+  const time = Date.UTC(Number(year), MONTHS.get(month), Number(day), hours, Number(minute));
   return new Date(time).toISOString().replace('.000Z', '');
 };
