@@ -97,7 +97,8 @@ const readClass = async (request: CohortRequest) => {
   checkReport(out, names);
   const history = readHistory(out);
   const lastRun = await readLastRun(out, names, history);
-  checkDecisionsFit(lastRun, counting, request.areLabsKept);
+  const hasSameLabs = history?.labs?.join() === taken.labs.map(({ number }) => number).join();
+  checkDecisionsFit(lastRun, counting, hasSameLabs);
   const written = history?.written ?? layouts.flatMap((each) => writtenBefore(out, each, counting));
   return { entrants, decisions, layouts, history, lastRun, written };
 };

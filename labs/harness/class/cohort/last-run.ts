@@ -145,13 +145,13 @@ export const labsOfFolder = async (out: string): Promise<readonly Lab[] | undefi
 /**
  * Throws Fault `usage` if a decision about "all labs" would now apply to other labs or weights than it was made for.
  *
- * @param areLabsKept Whether the folder has the labs of the last run. An extension then also holds for a lab that has
- * become due since.
+ * @param hasSameLabs Whether the folder has the labs of the last run. An extension then also holds for a lab that has
+ * begun to count since.
  */
 export const checkDecisionsFit = (
   lastRun: readonly Standing[],
   { entrants, labs, classFile }: Entrants,
-  areLabsKept = false,
+  hasSameLabs = false,
 ): void => {
   const standings = new Map(lastRun.map((standing) => [standing.student, standing]));
   const now = labs.map(({ number }) => number);
@@ -162,7 +162,7 @@ export const checkDecisionsFit = (
     const old = decisions.filter(
       ({ namesLabs, points, text }) =>
         !namesLabs &&
-        (points !== undefined || !areLabsKept) &&
+        (points !== undefined || !hasSameLabs) &&
         hasDecision(last?.decisions ?? [], text),
     );
     if (old[0] && before.join() !== now.join()) {

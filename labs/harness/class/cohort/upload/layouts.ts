@@ -102,14 +102,14 @@ const MOODLE_KEYS = {
 };
 
 /**
- * The layout for Moodle's gradebook, with the key that most students have. If several labs count, each has a column
- * too, because Moodle's grades end at 100 by default.
+ * The layout for Moodle's gradebook, with the key that most students have. If the folder has several labs, each that
+ * counts has a column too, because Moodle's grades end at 100 by default.
  */
-const moodleGradebook = ({ entrants, labs }: Entrants): Layout => {
+const moodleGradebook = ({ entrants, labs, earlyLabs = [] }: Entrants): Layout => {
   const [name, key] = Object.entries(MOODLE_KEYS).sort(
     ([, left], [, right]) => entrants.filter(right).length - entrants.filter(left).length,
   )[0]!;
-  const parts = labs.length > 1 ? labs : [];
+  const parts = labs.length + earlyLabs.length > 1 ? labs : [];
   return {
     platform: 'moodle',
     importer: `the gradebook, with "Import", and map "${name}" to the same field`,
