@@ -3,7 +3,7 @@
  * schedule that exposes a planted fault.
  */
 import type { Finding, Kept } from '#checkpoint';
-import type { ProtocolNode } from '#contracts/protocol.ts';
+import type { ProtocolHost, ProtocolNode } from '#contracts/protocol.ts';
 import type { Recording } from '#reference/picture/recording.ts';
 import { readSteps } from '../checks/steps.ts';
 import type { Cluster } from './cluster.ts';
@@ -84,3 +84,28 @@ export const storingLast =
       },
     };
   };
+
+/** The network of one run of a choreography. */
+export interface Choreography {
+  /** Sends a message. Each time that it arrives, `arrive` runs as the receiver's turn. */
+  readonly send: (from: ProtocolHost, to: string, message: object, arrive: () => void) => void;
+  /** Returns the `receive` handler of this node. */
+  readonly receiveAt: (host: ProtocolHost) => (from: string, message: unknown) => void;
+}
+
+/**
+ * Lets a question write its nodes as a _choreography_: one program for all nodes, in which each message comes with the
+ * code that runs where it arrives. Students get the code of a question, and in this form it is no solution of the lab,
+ * because a learner's nodes share no memory. Equal messages on one link must have the same effect.
+ */
+export const createChoreography = (): Choreography => {
+  const arrivals = new Map<string, () => void>();
+  return {
+    send(from, to, message, arrive) {
+      arrivals.set(JSON.stringify([from.self, to, message]), arrive);
+      from.send(to, message);
+    },
+    receiveAt: (host) => (from, message) =>
+      arrivals.get(JSON.stringify([from, host.self, message]))!(),
+  };
+};

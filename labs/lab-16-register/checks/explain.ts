@@ -3,14 +3,13 @@
  * read misses a finished write.
  */
 import type { Check, Finding } from '#checkpoint';
-import type { ProtocolNode } from '#contracts/protocol.ts';
 import { witnessing, type Played } from '#labs/harness/checks/answering.ts';
 import { answerText } from '#labs/harness/protocol-world/operations.ts';
 import { play } from '#labs/harness/protocol-world/run.ts';
 import type { CodeOf } from '#labs/harness/protocol-world/subject.ts';
 import { recordWitness, storingLast, witnessSteps } from '#labs/harness/protocol-world/witness.ts';
 import type { Explained, Wish } from '../given.ts';
-import { client, replica } from '../reference.ts';
+import { createNodes } from './choreography.ts';
 import { CLUSTERS, REPLICAS } from './clusters.ts';
 
 const cluster = CLUSTERS[0]!;
@@ -21,23 +20,16 @@ const EXAMPLES = 'ask ben read, round ann s1 s2, copy s1 ann, trip s1 2, restart
 interface Fault {
   readonly role: 'client' | 'replica';
   readonly does: string;
-  readonly plant: (code: ProtocolNode) => ProtocolNode;
 }
 
 const FAULTS: Readonly<Record<Explained, Fault>> = {
   'counts-replies': {
     role: 'client',
     does: 'counts the replies with the right id, and not the replicas that sent them',
-    plant: (code) => (host) => {
-      const node = code(host);
-      let count = 0;
-      return { ...node, receive: (_, message) => node.receive(String(count++), message) };
-    },
   },
   'acknowledges-first': {
     role: 'replica',
     does: 'first sends its acknowledgement, and then stores the new version',
-    plant: storingLast,
   },
 };
 const EXPLAINED = Object.keys(FAULTS) as readonly Explained[];
@@ -45,14 +37,13 @@ const EXPLAINED = Object.keys(FAULTS) as readonly Explained[];
 const harmText = ({ reader, holder }: Wish): string =>
   `${reader} reads 0 after ann's ok, and only ${holder} has stored the 5`;
 
-const codeWith =
-  (fault?: Fault): CodeOf =>
-  (role) => {
-    const code = (role === 'client' ? client : replica) as ProtocolNode;
-    return fault?.role === role ? fault.plant(code) : code;
-  };
+const codeWith = (fault?: string): CodeOf => {
+  const codeOf = createNodes(fault === 'counts-replies');
+  return (role) =>
+    role === 'replica' && fault === 'acknowledges-first' ? storingLast(codeOf(role)) : codeOf(role);
+};
 
-const playedWith = (steps: readonly string[], fault?: Fault): Played => {
+const playedWith = (steps: readonly string[], fault?: string): Played => {
   const run = play(cluster, codeWith(fault), { steps: [...OPENING, ...steps], seed: 0 });
   const answers = run.history.filter(({ response }) => response).map(answerText);
   const stores = run.lines.flatMap(({ text }) => /^(\w+) stores \{value: 5,/.exec(text)?.[1] ?? []);
@@ -89,13 +80,12 @@ export const explainCheck: Check = witnessing<Wish & { fault: Explained }, reado
   read,
   kept,
   faultsOf: ({ fault }) => ({ shown: fault, hidden: [] }),
-  play: (_, steps, planted) => playedWith(steps, FAULTS[planted as Explained]),
+  play: (_, steps, planted) => playedWith(steps, planted),
   byHand: {
     verbs,
     examples: EXAMPLES,
     stepsMax: STEPS_MAX,
-    record: (_, steps, planted) =>
-      recordWitness(cluster, codeWith(FAULTS[planted as Explained]), OPENING, steps),
+    record: (_, steps, planted) => recordWitness(cluster, codeWith(planted), OPENING, steps),
   },
   wish: (wish) => ({ text: harmText(wish), isMet: (harms) => harms.includes(harmText(wish)) }),
   question: (asked) => ({

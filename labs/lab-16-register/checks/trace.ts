@@ -6,7 +6,7 @@ import type { Check } from '#checkpoint';
 import { comparing, printed, type Part } from '#labs/harness/checks/answering.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { TraceQuestion, Version } from '../given.ts';
-import { compare } from '../reference.ts';
+import { compare } from './choreography.ts';
 import { REPLICAS } from './clusters.ts';
 
 /** The write between the reads ends after its first round, so it changes nothing. */

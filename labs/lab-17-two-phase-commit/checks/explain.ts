@@ -9,7 +9,7 @@ import { play } from '#labs/harness/protocol-world/run.ts';
 import type { CodeOf } from '#labs/harness/protocol-world/subject.ts';
 import { recordWitness, storingLast, witnessSteps } from '#labs/harness/protocol-world/witness.ts';
 import { ACCOUNTS, type Balances, type Explained, type Wish } from '../given.ts';
-import { coordinator, shard, type Disk } from '../reference.ts';
+import { createNodes, type Disk } from './choreography.ts';
 import { CLUSTERS, COORDINATORS, SHARDS } from './clusters.ts';
 
 const cluster = CLUSTERS[0]!;
@@ -58,23 +58,22 @@ const harmText = (asked: Asked): string =>
   movedText((name) => FAULTS[asked.fault].moved[name === asked.shard ? 0 : 1]);
 
 const codeWith =
-  (fault: Fault | undefined, shardCode = shard as ProtocolNode): CodeOf =>
-  (role) => {
-    const code = role === 'shard' ? shardCode : (coordinator as ProtocolNode);
-    return fault?.role === role ? fault.plant(code) : code;
-  };
+  (fault: Fault | undefined, codeOf: CodeOf = createNodes()): CodeOf =>
+  (role) =>
+    fault?.role === role ? fault.plant(codeOf(role)) : codeOf(role);
 
 const playedWith = (wish: Wish, steps: readonly string[], fault?: Fault): Played => {
   const balances: Balances = {};
+  const nodes = createNodes();
   const watchedShard: ProtocolNode = (host) =>
-    (shard as ProtocolNode)({
+    nodes('shard')({
       ...host,
       store(disk) {
         host.store(disk);
         Object.assign(balances, (disk as Disk).balances);
       },
     });
-  const codeOf = codeWith(fault, watchedShard);
+  const codeOf = codeWith(fault, (role) => (role === 'shard' ? watchedShard : nodes(role)));
   const run = play(cluster, codeOf, { steps: [openingOf(wish), ...steps, 'calm'], seed: 0 });
   const outcome = movedText((name) => Math.abs(balances[ACCOUNTS[name]![0]!] ?? 0));
   const isTelling = ({ text }: { text: string }): boolean => !/ receives |\bread\b/.test(text);

@@ -3,12 +3,12 @@
  * schedule after which only one replica has an item.
  */
 import type { Check } from '#checkpoint';
-import type { ProtocolNode } from '#contracts/protocol.ts';
 import { witnessing, type Played } from '#labs/harness/checks/answering.ts';
 import { play } from '#labs/harness/protocol-world/run.ts';
 import { recordWitness, witnessSteps } from '#labs/harness/protocol-world/witness.ts';
 import { listed } from '#reference/picture/sentences.ts';
-import type { Explained, SetReplica, Wish } from '../given.ts';
+import type { Explained, Wish } from '../given.ts';
+import { createNodes } from './choreography.ts';
 import { CLUSTERS, REPLICAS } from './clusters.ts';
 
 const STEPS_MAX = 5;
@@ -21,53 +21,6 @@ const FAULTS: Readonly<Record<Explained, string>> = {
 };
 const EXPLAINED = Object.keys(FAULTS) as readonly Explained[];
 
-interface Update {
-  readonly type: 'add' | 'remove';
-  /** The id of an add is its tag. */
-  readonly id: string;
-  readonly item: string;
-  /** The ids of the updates that its author had applied. */
-  readonly after: readonly string[];
-}
-
-/** An operation-based OR-set without tombstones. It repeats no message, and has no disk. */
-const operationBased =
-  (fault?: string): SetReplica<Update, unknown> =>
-  (host) => {
-    const live = new Map<string, string>();
-    const applied = new Set<string>();
-    const held: Update[] = [];
-    let count = 0;
-    const apply = ({ type, id, item, after }: Update): void => {
-      applied.add(id);
-      if (type === 'add') live.set(id, item);
-      else for (const tag of after) if (live.get(tag) === item) live.delete(tag);
-    };
-    const authorOf = (id: string): string => id.split('.')[0]!;
-    const isReady = ({ id, after }: Update): boolean =>
-      after.every(
-        (each) =>
-          applied.has(each) || (fault === 'order-per-sender' && authorOf(each) !== authorOf(id)),
-      );
-    return {
-      request(operation, answer) {
-        if (operation.kind === 'read') return answer([...new Set(live.values())].sort());
-        const { kind: type, item } = operation;
-        const update = { type, id: `${host.self}.${++count}`, item, after: [...applied] };
-        apply(update);
-        answer('ok');
-        for (const to of host.nodes()) if (to !== host.self) host.send(to, update);
-      },
-      receive(_, update) {
-        held.push(update);
-        for (let at; (at = held.findIndex(isReady)) >= 0;) {
-          const [ready] = held.splice(at, 1);
-          if (fault === 'applies-twice' || !applied.has(ready!.id)) apply(ready!);
-        }
-      },
-    };
-  };
-
 const harmText = (keepers: readonly string[]): string =>
   `in the end, only ${listed(keepers)} ${keepers.length > 1 ? 'have' : 'has'} milk`;
 
@@ -77,7 +30,7 @@ const cluster = { ...CLUSTERS[0]!, always: [], eventually: [] };
 const openingOf = ({ adder }: Wish): string => `ask ${adder} add milk`;
 
 const playedWith = (wish: Wish, steps: readonly string[], fault?: string): Played => {
-  const { history, lines } = play(cluster, () => operationBased(fault) as ProtocolNode, {
+  const { history, lines } = play(cluster, createNodes(fault), {
     steps: [openingOf(wish), ...steps, 'calm'],
     seed: 0,
   });
@@ -123,7 +76,7 @@ export const explainCheck: Check = witnessing<Wish & { fault: Explained }, reado
     examples: EXAMPLES,
     stepsMax: STEPS_MAX,
     record: (wish, steps, fault) =>
-      recordWitness(cluster, () => operationBased(fault) as ProtocolNode, [openingOf(wish)], steps),
+      recordWitness(cluster, createNodes(fault), [openingOf(wish)], steps),
     ending: ['calm'],
   },
   wish: ({ keeper }) => ({

@@ -4,26 +4,27 @@
  */
 import type { Check } from '#checkpoint';
 import { comparing, printed } from '#labs/harness/checks/answering.ts';
+import { sum } from '#reference/layers/shared/sum.ts';
 import type { Random } from '#reference/sim/random.ts';
 import type { CounterState, SetState, TraceQuestion, Vector } from '../given.ts';
-import { COUNTER } from '../reference/counter.ts';
-import { SET } from '../reference/set.ts';
+import { REPLICAS } from './clusters.ts';
 
 const NAMES = ['ann', 'ben'];
 const ITEMS = ['beans', 'bread', 'eggs', 'jam', 'milk', 'rice', 'salt', 'tea'];
 
 /**
- * Generates the states of ann and ben. Each has seen a prefix of cleo's updates and of the other's. The states come
- * from real updates, so they can occur.
+ * Generates the states of ann and ben. Each has seen a prefix of cleo's updates and of the other's.
  */
 const drawCounters = (random: Random): TraceQuestion['counters'] => {
-  const after = (state: CounterState, name: string): CounterState =>
-    [1, -1].reduce(
-      (each, sign) =>
-        COUNTER.update(each, { kind: 'add', amount: sign * (1 + random.integer(9)) }, name),
-      state,
-    );
-  const shared = ['ann', 'ben', 'cleo'].reduce(after, COUNTER.initial);
+  const raised = (totals: Vector, name: string): Vector => ({
+    ...totals,
+    [name]: (totals[name] ?? 0) + 1 + random.integer(9),
+  });
+  const after = ({ plus, minus }: CounterState, name: string): CounterState => ({
+    plus: raised(plus, name),
+    minus: raised(minus, name),
+  });
+  const shared = REPLICAS.reduce(after, { plus: {}, minus: {} });
   const told = random.pick(NAMES);
   const [ann, ben] = NAMES.map((name) =>
     after(name === told ? after(shared, 'cleo') : shared, name),
@@ -38,25 +39,36 @@ const drawCounters = (random: Random): TraceQuestion['counters'] => {
 const drawSets = (random: Random): TraceQuestion['sets'] => {
   const [kept, first, second, again, ...fresh] = random.shuffle(ITEMS);
   const [one, other] = random.shuffle(NAMES) as [string, string];
-  const after = (
-    state: SetState,
-    name: string,
-    kind: 'add' | 'remove',
-    items: readonly (string | undefined)[],
-  ): SetState =>
-    random
-      .shuffle(items)
-      .reduce((each, item) => SET.update(each, { kind, item: item! }, name), state);
-  const shared = after(after(SET.initial, one, 'add', [kept, second]), other, 'add', [
-    first,
-    again,
-  ]);
+  const tagged = (name: string, firstCount: number, ...items: (string | undefined)[]) =>
+    random.shuffle(items).map((item, at) => [`${name}.${firstCount + at}`, item!] as const);
+  const shared = [...tagged(one, 1, kept, second), ...tagged(other, 1, first, again)];
+  const without = (...items: (string | undefined)[]) =>
+    shared.filter(([, item]) => !items.includes(item));
+  // The order of the two removes does not matter, but each seed must go on giving the same question.
+  const ofOne = [...without(...random.shuffle([first, again])), ...tagged(one, 3, fresh[0])];
+  const ofOther = [...without(second, again), ...tagged(other, 3, again, fresh[1])];
   const states = {
-    [one]: after(after(shared, one, 'remove', [first, again]), one, 'add', [fresh[0]]),
-    [other]: after(after(shared, other, 'remove', [second]), other, 'add', [again, fresh[1]]),
+    [one]: { live: Object.fromEntries(ofOne), seen: { [one]: 3, [other]: 2 } },
+    [other]: { live: Object.fromEntries(ofOther), seen: { [one]: 2, [other]: 4 } },
   };
   return [states['ann']!, states['ben']!];
 };
+
+const countOf = (counters: TraceQuestion['counters']): number => {
+  const totalOf = (side: keyof CounterState): number =>
+    sum(REPLICAS.map((name) => Math.max(...counters.map((each) => each[side][name]!))));
+  return totalOf('plus') - totalOf('minus');
+};
+
+/** Returns the items of the tags that each replica either has or has not seen. */
+const itemsOf = (sets: TraceQuestion['sets']): string[] =>
+  sets
+    .flatMap(({ live }) => Object.entries(live))
+    .filter(([tag]) => {
+      const [name, count] = tag.split('.') as [string, string];
+      return sets.every(({ live, seen }) => tag in live || Number(count) > seen[name]!);
+    })
+    .map(([, item]) => item);
 
 const entriesText = (entries: Vector | SetState['live'], separator: string): string =>
   Object.entries(entries)
@@ -91,7 +103,7 @@ export const traceCheck: Check = comparing<TraceQuestion>({
   inputText: () => 'the states of ann and ben, as the question shows them',
   partsOf: ({ counters, sets }, { count, items }) => [
     {
-      isRight: count === COUNTER.read(COUNTER.merge(...counters)),
+      isRight: count === countOf(counters),
       diagnosis: 'trace-wrong',
       headline: 'Your count is wrong',
       saw: `count: ${printed(count)}`,
@@ -99,7 +111,7 @@ export const traceCheck: Check = comparing<TraceQuestion>({
       because: 'a merge takes the larger number of each entry',
     },
     {
-      isRight: Array.isArray(items) && sorted(items) === sorted(SET.read(SET.merge(...sets))),
+      isRight: Array.isArray(items) && sorted(items) === sorted(itemsOf(sets)),
       diagnosis: 'trace-wrong',
       headline: 'Your items are wrong',
       saw: `items: ${printed(items)}`,
