@@ -396,7 +396,10 @@ export interface Checkpoint {
   readonly own?: OwnInputs;
   /** A note on what this lab does not test, and which lab tests it. */
   readonly notCovered: string;
-  /** The reference implementation, with the same files and exports as the learner's code. */
+  /**
+   * The reference implementation, with the same files and exports as the learner's code, for stand-ins and `versus`.
+   * Students get all that a checkpoint imports, so a lab on a protocol has `{}` here.
+   */
   readonly reference: Parts;
   /**
    * The layers that the checks run besides the layer under test. `with mine` uses the learner's versions of these

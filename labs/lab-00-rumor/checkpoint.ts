@@ -9,7 +9,6 @@ import { scheduleIn } from '#labs/harness/protocol-world/inputs.ts';
 import { ownSchedules } from '#labs/harness/protocol-world/own.ts';
 import { hints, hintsByDiagnosis } from './hints.ts';
 import { CLUSTERS } from './laws.ts';
-import { node } from './reference.ts';
 
 const TASKS: readonly Task[] = [
   {
@@ -83,5 +82,5 @@ export const checkpoint: Checkpoint = {
   hintsByDiagnosis,
   own: ownSchedules(CLUSTERS, '00.4', 'ask ann spread friday'),
   notCovered: 'two tellers at once, and a node that restarts (lab 07)',
-  reference: { rumor: { node } },
+  reference: {},
 };

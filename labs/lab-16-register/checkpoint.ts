@@ -11,7 +11,6 @@ import { explainCheck } from './checks/explain.ts';
 import { TASKS } from './checks/tasks.ts';
 import { traceCheck } from './checks/trace.ts';
 import { hints, hintsByDiagnosis } from './hints.ts';
-import { client, replica } from './reference.ts';
 
 /** `checks/clusters.ts` has the nodes and the laws, and `checks/tasks.ts` the scenes and searches of each check. */
 export const checkpoint: Checkpoint = {
@@ -20,5 +19,5 @@ export const checkpoint: Checkpoint = {
   hintsByDiagnosis,
   own: ownSchedules(CLUSTERS, '16.8', 'ask ann write 5'),
   notCovered: 'compare-and-set (lab 15), a list of replicas that changes, and a lost disk',
-  reference: { register: { client, replica } },
+  reference: {},
 };

@@ -9,7 +9,6 @@ import { BLOCKED } from './checks/scenes.ts';
 import { TASKS } from './checks/tasks.ts';
 import { traceCheck } from './checks/trace.ts';
 import { hints } from './hints.ts';
-import { coordinator, shard } from './reference.ts';
 
 /** `checks/clusters.ts` has the nodes, `checks/laws.ts` the laws, and `checks/tasks.ts` the scenes of each check. */
 export const checkpoint: Checkpoint = {
@@ -17,5 +16,5 @@ export const checkpoint: Checkpoint = {
   checks: withHints(hints, [...protocolChecks(CLUSTERS, TASKS), traceCheck, explainCheck]),
   own: ownSchedules(CLUSTERS, '17.8', BLOCKED),
   notCovered: 'a coordinator that never restarts, a lost disk, and a user who repeats a payment',
-  reference: { commit: { coordinator, shard } },
+  reference: {},
 };

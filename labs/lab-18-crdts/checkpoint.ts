@@ -11,8 +11,6 @@ import { explainCheck } from './checks/explain.ts';
 import { TASKS } from './checks/tasks.ts';
 import { traceCheck } from './checks/trace.ts';
 import { hints, hintsByDiagnosis } from './hints.ts';
-import * as counter from './reference/counter.ts';
-import * as set from './reference/set.ts';
 
 /** `checks/laws.ts` has the laws, and `checks/tasks.ts` the scenes and searches of each check. */
 export const checkpoint: Checkpoint = {
@@ -21,5 +19,5 @@ export const checkpoint: Checkpoint = {
   hintsByDiagnosis,
   own: ownSchedules(CLUSTERS, '18.7', 'ask ann add milk'),
   notCovered: 'a replica that never returns, one that lies (lab 09), and a lost disk',
-  reference: { counter, set },
+  reference: {},
 };

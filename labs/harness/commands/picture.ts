@@ -17,7 +17,7 @@ import type { Source } from '../grading/target.ts';
 import { withLoaded } from '../grading/with-loaded.ts';
 import type { CommandContext } from '../context/context.ts';
 import { field } from '../context/layout.ts';
-import { shown } from '../context/places.ts';
+import { hasReference, shown } from '../context/places.ts';
 import { checkCommand } from '../verdict/command.ts';
 import type { Grading } from './verdict/grader.ts';
 import { openGrader } from './verdict/open-grader.ts';
@@ -59,13 +59,15 @@ const record = async (
 
 /**
  * Records the learner's code and the reference on the same input. If the learner's code does not get to the end, the
- * result has only the reference, and the reason.
+ * result has only the reference, and the reason. In a kit without the reference, it has only the learner's code.
  */
 const takesOf = async (
   scene: ReplayInput,
   grading: Grading,
   { note }: CommandContext,
 ): Promise<readonly Take[]> => {
+  if (!hasReference(grading.lab))
+    return [{ label: labelOf(grading), recording: await record(scene, grading) }];
   const [reference, own] = await Promise.all([
     record(scene, grading, REFERENCE),
     grading.subject.folder === undefined ? undefined : record(scene, grading).catch(faultOnly),
@@ -100,7 +102,8 @@ const illustrationsOf = (
     return { label: labelOf(grading, source), title, law, ...shown };
   };
   const own = grading.subject.folder === undefined ? [] : [illustrationOf()];
-  if (!question) return Promise.all([...own, illustrationOf(REFERENCE)]);
+  if (!question && hasReference(grading.lab))
+    return Promise.all([...own, illustrationOf(REFERENCE)]);
   if (own.length > 0) return Promise.all(own);
   throw new Fault(
     'usage',
@@ -148,7 +151,7 @@ export const draw = async (
   if (form === 'html') {
     const takes = await takesOf(scene, grading, context);
     await drawPage(`lab-${id}`, takes, to, context);
-    const isWhole = takes.length > 1 || grading.subject.folder === undefined;
+    const isWhole = takes[0]!.label === labelOf(grading) || grading.subject.folder === undefined;
     return isWhole && takes[0]!.recording.finding === undefined;
   }
   const recording = await record(scene, grading);

@@ -93,6 +93,12 @@ export const inFolder = (places: Places, name: string, folder: string): FolderSu
 export const isPath = (of: string | undefined): of is string =>
   of !== undefined && of !== 'solution' && of !== 'reference';
 
+/** Whether this kit has the lab's reference. A handout lacks that of a lab on a protocol, and a lab may name none. */
+export const hasReference = ({ reference }: Lab): boolean => {
+  const files = Object.values(reference);
+  return files.length > 0 && files.every((file) => existsSync(join(ROOT, file)));
+};
+
 /** The learner's own files of a lab. */
 export const mineOf = (places: Places, lab: Lab): FolderSubject =>
   inFolder(places, 'mine', places.learners(lab));
@@ -103,6 +109,12 @@ export const mineOf = (places: Places, lab: Lab): FolderSubject =>
 export const subjectOf = (places: Places, lab: Lab, of: string | undefined): Subject => {
   if (of === undefined) return mineOf(places, lab);
   if (of === 'reference') {
+    if (!hasReference(lab)) {
+      throw new Fault(
+        'usage',
+        `this kit came without the reference of lab ${lab.number}. Your own files are graded by: npm run lab ${lab.number}`,
+      );
+    }
     const pathOf = (file: string): string => lab.reference[file] ?? file;
     return { name: of, folder: undefined, words: ' of reference', pathOf };
   }

@@ -22,6 +22,7 @@ import {
 } from './grade-seeds.ts';
 import { loadMutants, mutantsOf, solutionOf, stubOf, wheatsOf, withWheat } from './subjects.ts';
 import { NO_RESULT, type Mutant } from './mutant.ts';
+import { hasReference } from '../context/places.ts';
 import type { CheckResult, Remark } from '../grading/result.ts';
 import type { Target } from '../grading/target.ts';
 
@@ -183,14 +184,16 @@ const jobsOf = async (lab: Lab, terms: MatrixTerms): Promise<readonly Job[]> => 
       },
     ),
     job('solution', lab.name, { lab, subject: 'solution', folder: solution }),
-    job(
-      'reference',
-      lab.name,
-      { lab, subject: 'reference', reference: true },
-      {
-        checks: implement,
-      },
-    ),
+    ...(hasReference(lab)
+      ? [
+          job(
+            'reference',
+            lab.name,
+            { lab, subject: 'reference', reference: true },
+            { checks: implement },
+          ),
+        ]
+      : []),
     ...wheatsOf(lab).map((name) =>
       job(
         'wheat',

@@ -1,5 +1,5 @@
 /** Chooses the rules of the `play` page for a lab, and the steps with which the page begins. */
-import type { Check, Checkpoint, OwnInputs } from '#checkpoint';
+import type { Check, OwnInputs } from '#checkpoint';
 import { Fault } from '#contracts/faults.ts';
 import type { Lab } from '#labs/catalog.ts';
 import type { OwnSchedule } from '#labs/lab-15-replicated-log/checks/own-line.ts';
@@ -41,10 +41,8 @@ export const rulesOf = (lab: Lab, own: OwnInputs, opened: OpenedRun | undefined)
 };
 
 /** Returns what the page must know of these rules. */
-export const beginningFor = (lab: Lab, { reference }: Checkpoint, rules: Rules): Beginning => {
+export const beginningFor = (lab: Lab, rules: Rules, lacksReference: boolean): Beginning => {
   const { names, steps, subtitle, operations, verbs, examples } = rules;
   const title = `Lab ${lab.number}, ${lab.title.toLowerCase()}${subtitle ? `: ${subtitle}` : ''}`;
-  // The laws of a teacher's lab need no reference, so its handout may have none.
-  const lacksReference = Object.keys(reference).length === 0;
   return { title, names, steps, operations, verbs, examples, lacksReference };
 };

@@ -8,7 +8,7 @@ import { bundlePage } from '#reference/picture/document.ts';
 import { commandsHere } from '#reference/terminal/commands-here.ts';
 import type { Lab } from '#labs/catalog.ts';
 import type { CommandContext } from '../context/context.ts';
-import type { FolderSubject } from '../context/places.ts';
+import { hasReference, type FolderSubject } from '../context/places.ts';
 import { beginningFor } from './lab-rules.ts';
 import { openWorld } from './open-world.ts';
 import { hasDisplay, openPrivately, remoteLines } from './opening.ts';
@@ -44,11 +44,10 @@ const untilEnded = async (died: Promise<Error>): Promise<void> => {
 export const play = async (playing: Playing): Promise<number> => {
   const { lab, subject, context, rules } = playing;
   const page = await bundlePage(PAGE);
-  const checkpoint = await lab.checkpoint();
   const world = openWorld({ lab, subject, rules, note: context.note });
   const { promise: broken, resolve: died } = Promise.withResolvers<Error>();
   const beginning = {
-    ...beginningFor(lab, checkpoint, rules),
+    ...beginningFor(lab, rules, !hasReference(lab)),
     commands: {
       play: commandsHere(`npm run lab ${lab.number} play${subject.words}`),
       test: commandsHere(`npm run lab ${lab.number}${subject.words}`),

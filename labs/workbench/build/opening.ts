@@ -4,6 +4,7 @@
  */
 import { join } from 'node:path';
 import type { Lab } from '../../catalog.ts';
+import { hasReference } from '../../harness/context/places.ts';
 import { grade } from '../../harness/grading/grade.ts';
 import { recordRun } from '../../harness/grading/illustration.ts';
 import { checkOf } from '../../harness/grading/known.ts';
@@ -20,7 +21,7 @@ import type { RecordedRun } from '../data.ts';
 /** The seeds are fixed, so that each build records the same run. */
 const SEEDS = { seed: '1', ownSeed: '1' };
 
-/** Returns the run of a replay token with the stub, and then with the reference, as the grader's worker does. */
+/** Returns the run of a replay token with the stub, and then with any reference, as the grader's worker does. */
 const pictureOf = async (stub: Target, text: string): Promise<PageContent> => {
   const { lab } = stub;
   const token = readToken(text);
@@ -31,10 +32,9 @@ const pictureOf = async (stub: Target, text: string): Promise<PageContent> => {
     if (!run.ok) throw new Error(run.problem.reason);
     return { label, recording: run.value };
   };
-  return [
-    await takeOf('Your code', stub),
-    await takeOf('The reference', { lab, subject: 'reference', reference: true }),
-  ];
+  const own = await takeOf('Your code', stub);
+  if (!hasReference(lab)) return [own];
+  return [own, await takeOf('The reference', { lab, subject: 'reference', reference: true })];
 };
 
 /** @throws Error unless each check that fails on the stub records a run of nodes. */

@@ -7,7 +7,7 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { build, type Metafile } from 'esbuild';
+import { build, type Metafile, type Plugin } from 'esbuild';
 import { BROWSERS } from '../../../reference/picture/document.ts';
 import { ROOT } from '../../../reference/start/bundle.mjs';
 
@@ -42,6 +42,18 @@ const noticesOf = ({ outputs }: Metafile): string => {
   return notices.join('');
 };
 
+/** Gives esbuild the text of each of these modules, by its name. Their imports start at the root of the kit. */
+const fromTexts = (modules: Readonly<Record<string, string>>): Plugin => ({
+  name: 'texts',
+  setup({ onResolve, onLoad }) {
+    for (const [name, contents] of Object.entries(modules)) {
+      const filter = new RegExp(`^${name}$`);
+      onResolve({ filter }, () => ({ path: name, namespace: 'text' }));
+      onLoad({ filter, namespace: 'text' }, () => ({ contents, resolveDir: ROOT }));
+    }
+  },
+});
+
 /**
  * Bundles `entry` into a classic script. A page starts it from a Blob, because a page that is opened as a file cannot
  * start a worker from a file.
@@ -49,13 +61,14 @@ const noticesOf = ({ outputs }: Metafile): string => {
  * The entry may use `await` at its top level. If it throws, the Worker gets an `error` event.
  *
  * @param alias Further names that the entry imports, each with the path of its file.
- * @param options With `keepsNames`, classes and error messages have the same names as in Node.js.
+ * @param options With `keepsNames`, classes and error messages have the same names as in Node.js. `modules` has
+ * further names that the entry imports, each with its text.
  * @throws Error if the entry has exports, or needs a part of Node.js that has no stand-in.
  */
 export const workerScript = async (
   entry: string,
   alias: Readonly<Record<string, string>> = {},
-  { keepsNames = false } = {},
+  { keepsNames = false, modules = {} } = {},
 ): Promise<string> => {
   const { outputFiles, metafile } = await build({
     entryPoints: [entry],
@@ -63,6 +76,7 @@ export const workerScript = async (
     alias: { ...STAND_INS, ...alias },
     // A file that uses the global `Buffer` gets the export of this name.
     inject: [standIn('buffer')],
+    plugins: [fromTexts(modules)],
     bundle: true,
     write: false,
     metafile: true,

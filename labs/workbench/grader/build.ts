@@ -14,6 +14,7 @@ import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import type { Lab } from '../../catalog.ts';
+import { hasReference } from '../../harness/context/places.ts';
 import { rulesOf } from '../../harness/play/lab-rules.ts';
 import { PLAY_CHECKPOINT } from '../../harness/play/player.ts';
 import { ROOT } from '../../../reference/start/bundle.mjs';
@@ -42,8 +43,22 @@ export const picturesFileOf = ({ name, pictures }: Lab): string | undefined =>
     .map((file) => join(ROOT, 'labs', name, file))
     .find(existsSync);
 
+/**
+ * Returns the text of the module `lab-reference`. The checkpoint of a lab on a protocol has no reference, so the module
+ * imports the files that the lab's row names, if the kit has them.
+ */
+const referenceModuleOf = async (lab: Lab): Promise<string> => {
+  const { reference } = await lab.checkpoint();
+  if (Object.keys(reference).length > 0 || !hasReference(lab))
+    return "import { checkpoint } from 'lab-checkpoint'; export const { reference } = checkpoint;";
+  const files = Object.entries(lab.reference);
+  const imports = files.map(([, path], at) => `import * as part${at} from './${path}';`);
+  const parts = files.map(([file], at) => `'${file.replace(/\.ts$/, '')}': part${at}`);
+  return `${imports.join('')} export const reference = { ${parts.join()} };`;
+};
+
 /** Bundles the main script of this folder for a lab. */
-const scriptOf = (
+const scriptOf = async (
   folder: string,
   lab: Lab,
   checkpoint = `labs/${lab.name}/checkpoint.ts`,
@@ -54,7 +69,10 @@ const scriptOf = (
     'node:path': join(import.meta.dirname, 'stand-ins/path.ts'),
     'node:util': join(import.meta.dirname, 'stand-ins/util.ts'),
   };
-  return workerScript(join(import.meta.dirname, folder, 'main.ts'), alias, { keepsNames: true });
+  return workerScript(join(import.meta.dirname, folder, 'main.ts'), alias, {
+    keepsNames: true,
+    modules: { 'lab-reference': await referenceModuleOf(lab) },
+  });
 };
 
 let kitFiles: Promise<KitFiles> | undefined;

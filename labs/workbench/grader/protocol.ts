@@ -60,7 +60,7 @@ export interface GraderApi {
   /** Starts and warms up the children for the next grading. It runs none of the learner's code. */
   prepare(): void;
   replay(job: Job & { readonly token: string }): Promise<Replay>;
-  /** Returns the picture of the learner's code, and then that of the reference. */
+  /** Returns the picture of the learner's code, and then that of the reference, if the kit has it. */
   draw(job: InputJob): Promise<PageContent>;
   /** Returns the input that `draw` would draw. It runs none of the learner's code. */
   inputOf(job: InputJob): Promise<unknown>;

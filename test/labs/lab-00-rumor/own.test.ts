@@ -1,12 +1,13 @@
 /** The warm-up by hand: its laws hold for the reference, whatever the buttons of a play do. */
 import { expect, it } from 'vitest';
 import { WARM_UP } from '#labs/catalog.ts';
-import { beginningFor } from '#labs/harness/play/lab-rules.ts';
 import { protocolRules } from '#labs/harness/play/protocol-rules.ts';
 import { checkpoint } from '#labs/lab-00-rumor/checkpoint.ts';
+import * as rumor from '#labs/lab-00-rumor/reference.ts';
 import { createRandom } from '#reference/sim/random.ts';
 
-const { own, reference } = checkpoint;
+const { own } = checkpoint;
+const reference = { rumor };
 const rules = protocolRules(WARM_UP.name, own);
 const { names, verbs, trialsOf } = rules;
 
@@ -40,9 +41,4 @@ it('offers no restart, and refuses a second teller, because the laws cover neith
   expect([verbs.includes('stop'), verbs.includes('restart')]).toEqual([true, false]);
   expect(own.read('ask ben spread friday, ask ben spread sunday')).toHaveProperty('inputs');
   expect(own.read('ask ben spread friday, ask ann spread sunday').reason).toContain('only ben');
-});
-
-it('offers the reference, unless the checkpoint has none', () => {
-  expect(beginningFor(WARM_UP, checkpoint, rules).lacksReference).toBe(false);
-  expect(beginningFor(WARM_UP, { ...checkpoint, reference: {} }, rules).lacksReference).toBe(true);
 });

@@ -7,6 +7,7 @@ import { readLine } from '#labs/harness/protocol-world/schedule.ts';
 import { checkpoint } from '#labs/lab-17-two-phase-commit/checkpoint.ts';
 import { CLUSTERS } from '#labs/lab-17-two-phase-commit/checks/clusters.ts';
 import { BLOCKED } from '#labs/lab-17-two-phase-commit/checks/scenes.ts';
+import * as referenceCode from '#labs/lab-17-two-phase-commit/reference.ts';
 import * as answers from '#solutions/lab-17-two-phase-commit/answers.ts';
 import * as solution from '#solutions/lab-17-two-phase-commit/commit.ts';
 import * as byHints from '#solutions/lab-17-two-phase-commit/wheats/by-hints/commit.ts';
@@ -116,7 +117,7 @@ describe('a pass', () => {
   const lockMsOf = ({ price }) => Number(/\d+/.exec(price)[0]);
 
   it('states the figure that the reference has', () => {
-    const { value, reference, price } = figureOf(checkpoint.reference.commit);
+    const { value, reference, price } = figureOf(referenceCode);
     expect(value).toBe(reference);
     expect(price).toMatch(/^locked for (\d+) ms, (\d+) stores; the reference \1 ms, \2$/);
   });

@@ -6,6 +6,8 @@ import { play } from '#labs/harness/protocol-world/run.ts';
 import { readLine } from '#labs/harness/protocol-world/schedule.ts';
 import { checkpoint } from '#labs/lab-18-crdts/checkpoint.ts';
 import { CLUSTERS } from '#labs/lab-18-crdts/checks/clusters.ts';
+import { COUNTER } from '#labs/lab-18-crdts/reference/counter.ts';
+import * as referenceSet from '#labs/lab-18-crdts/reference/set.ts';
 import * as solution from '#solutions/lab-18-crdts/set.ts';
 import * as byHints from '#solutions/lab-18-crdts/wheats/by-hints/set.ts';
 import * as deltas from '#solutions/lab-18-crdts/wheats/deltas/set.ts';
@@ -122,7 +124,7 @@ describe('a pass', () => {
     check.figure(check.figureInputs().map((input) => check.observe({ set }, input)));
 
   it('states the figure that the reference has', () => {
-    const { value, reference, price } = figureOf(checkpoint.reference.set);
+    const { value, reference, price } = figureOf(referenceSet);
     expect(value).toBe(reference);
     expect(price).toMatch(/^(\d+) bytes stored, (\d+) late reads; the reference \1, \2$/);
   });
@@ -134,7 +136,7 @@ describe('a pass', () => {
   it.each([
     ['states, tombstones', solution],
     ['states, version vector', versionVector],
-    ['the same, only once a second', checkpoint.reference.set],
+    ['the same, only once a second', referenceSet],
     ['deltas, tombstones', deltas],
     ['operations', operations],
   ])('has the figures of the chapter for %s', (design, set) => {
@@ -149,9 +151,7 @@ it('asks for a merge that neither replica has already, and that is no union', ()
   for (let seed = 0; seed < 20; seed++) {
     const [question] = check.inputs(drawFor(check, { seed: '1', ownSeed: String(seed) }));
     const [ann, ben] = question.sets.map(({ live }) => Object.values(live));
-    const count = checkpoint.reference.counter.COUNTER.read(
-      checkpoint.reference.counter.COUNTER.merge(...question.counters),
-    );
+    const count = COUNTER.read(COUNTER.merge(...question.counters));
     for (const items of [ann, ben, [...ann, ...ben]])
       expect(check.judge(question, { count, items }).headline).toBe('Your items are wrong');
   }

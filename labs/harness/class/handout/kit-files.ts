@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { Fault } from '#contracts/faults.ts';
 import { isOfExam } from '../exam/files.ts';
 import { listed } from './git.ts';
+import { protocolsAmong } from './protocols.ts';
 
 /**
  * The parts of a clone that students get. Everything else at its top stays with the teacher: solutions, class lists,
@@ -37,7 +38,7 @@ export const MINE = 'labs/mine/';
 
 /**
  * The files in `PARTS` that students do not get. They need the solutions or another file of this list, show wrong
- * programs, or are for teachers.
+ * programs or working protocols, or are for teachers.
  */
 const WITHOUT = [
   '.docs/pictures/',
@@ -65,6 +66,7 @@ const WITHOUT = [
   'test/solutions/',
   'test/support/mixed.ts',
   'test/support/processes.ts',
+  'test/support/protocols/',
   'test/support/released-commands.ts',
   'test/support/released.ts',
   'test/support/vitest/renew.config.ts',
@@ -104,6 +106,8 @@ const examsAmong = (root: string, files: readonly string[]): readonly string[] =
     (file) => statSync(join(root, file)).isFile() && isOfExam(readFileSync(join(root, file))),
   );
 
+const isOfChapter = (file: string): boolean => /^modules\/run\/[^/]+\.ts$/.test(file);
+
 export interface KitFiles {
   /** Paths from the root of the kit, with `/`. */
   readonly files: readonly string[];
@@ -113,6 +117,8 @@ export interface KitFiles {
   readonly withheld: readonly string[];
   /** Files that git tracks and that hold the seed, sheets or key of an exam. They are left out. */
   readonly exams: readonly string[];
+  /** References of labs on a protocol that students get, because a check or a chapter's program imports them. */
+  readonly protocols: readonly string[];
 }
 
 /**
@@ -132,17 +138,20 @@ const knownFiles = (root: string, parts: readonly string[]): readonly string[] =
 
 /**
  * The files that students get, and those that are left out. Throws Fault `usage` if git does not track the files of
- * this kit.
+ * this kit, or if a checkpoint would give a protocol away.
  */
 export const kitFiles = (root: string): KitFiles => {
   const known = knownFiles(root, PARTS).filter(isForStudents);
   const withheld = privateAmong(known);
   const exams = examsAmong(root, known);
+  const { unused, used } = protocolsAmong(root, known, known.filter(isOfChapter));
+  const leftOut = new Set([...withheld, ...exams, ...unused]);
   return {
-    files: known.filter((file) => !withheld.includes(file) && !exams.includes(file)),
+    files: known.filter((file) => !leftOut.has(file)),
     unknown: listed(root, '--others', '--exclude-standard', '--', ...PARTS).filter(isForStudents),
     withheld,
     exams,
+    protocols: used,
   };
 };
 
@@ -151,7 +160,7 @@ export const programsAmong = (files: readonly string[]): readonly string[] => [
   'labs/cli.ts',
   'labs/harness/class/cli.ts',
   'reference/main.ts',
-  ...files.filter((file) => /^modules\/run\/[^/]+\.ts$/.test(file)),
+  ...files.filter(isOfChapter),
 ];
 
 /** What a program needs to grade submissions. */

@@ -85,13 +85,16 @@ export const divergedLines = (
   return [...field('warning', text), ...scheduleLines(earlier.classFile, undefined, 'before')];
 };
 
-export const leftOutLines = ({ unknown, withheld, exams }: KitFiles): string[] =>
+/** Names the files that students do not get, and the working protocols that they do get. */
+export const leftOutLines = ({ unknown, withheld, exams, protocols }: KitFiles): string[] =>
   [
     unknown.length > 0 &&
       `Left out, because git does not know these files: ${namesOf(unknown)}. If students need them, type "git add" and their names, and make the handout again.`,
     withheld.length > 0 &&
       `Left out, because such files can hold names, marks or solutions: ${namesOf(withheld)}. If students need one, unpack it or give it another name.`,
     exams.length > 0 && `Left out, because these files belong to an exam: ${exams.join(', ')}.`,
+    protocols.length > 0 &&
+      `Students get the reference of a lab on a protocol, and can hand it in: ${protocols.join(', ')}. It stays because a check or a chapter's program imports it. Without these imports, it is left out.`,
   ].flatMap((text) => (text === false ? [] : hanging('', text)));
 
 /** Explains how to give a new handout to the students. */

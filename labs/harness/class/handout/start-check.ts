@@ -29,7 +29,10 @@ interface Missing {
   readonly neededBy: string;
 }
 
-type Row = Pick<Lab, 'number' | 'name' | 'files' | 'chapter' | 'reference'>;
+interface Row extends Pick<Lab, 'number' | 'name' | 'files' | 'chapter' | 'reference'> {
+  /** Whether the lab's checkpoint has a reference. Otherwise a handout may lack the files that the row names. */
+  readonly needsReference: boolean;
+}
 
 /** The program of the grader's child process. It is started by its path, so no program imports it. */
 const GRADING_CHILD = 'labs/harness/grading/node/child-host.ts';
@@ -135,11 +138,14 @@ const end = (found) => process.stdout.write('\\n' + JSON.stringify(found), () =>
 let loading = 'labs/catalog.ts';
 try {
   const { allLabs } = await import('./labs/catalog.ts');
+  const rows = [];
   for (const lab of allLabs()) {
     loading = 'the checkpoint of lab ' + lab.number;
-    if (!(await lab.checkpoint())) throw new Error('its file does not export it');
+    const checkpoint = await lab.checkpoint();
+    if (!checkpoint) throw new Error('its file does not export it');
+    rows.push({ ...lab, needsReference: Object.keys(checkpoint.reference ?? {}).length > 0 });
   }
-  end({ rows: allLabs() });
+  end({ rows });
 } catch (error) {
   const file = error?.code === 'ENOENT' ? error.path : undefined;
   end({ loading, reason: String(error?.message ?? error), file });
@@ -174,14 +180,14 @@ const loadLabs = (copy: KitCopy): readonly Row[] => {
 };
 
 /** The files of a lab that the commands read and do not import. */
-const filesOf = ({ kind, root }: KitCopy, row: Row): readonly string[] => {
-  const { name, files, chapter, reference } = row;
+const filesOf = ({ kind, root, folder }: KitCopy, row: Row): readonly string[] => {
+  const { name, files, chapter, reference, needsReference } = row;
   const stub = files.map((file) => `labs/${name}/stub/${file}`);
   if (kind === 'autograder') return stub;
   const optional = [`labs/${name}/README.md`, `labs/${name}/given.ts`];
   return [
     ...stub,
-    ...Object.values(reference),
+    ...Object.values(reference).filter((file) => needsReference || existsSync(join(folder, file))),
     chapter,
     ...optional.filter((file) => existsSync(join(root, file))),
   ];

@@ -151,8 +151,9 @@ interface Job {
  */
 const REHEARSALS = 2;
 
-/** Warms up an idle child by running the checks on the reference. Each step of the generator runs one input. */
+/** Warms up an idle child by running the checks on the checkpoint's reference, if it has one. A step runs one input. */
 function* rehearsalOf({ checks, reference }: Checkpoint): Generator<void, void> {
+  if (Object.keys(reference).length === 0) return;
   const random = createRandom('rehearsal');
   for (let round = 0; round < REHEARSALS; round++) {
     for (const check of checks.filter(({ verb }) => verb === 'implement')) {

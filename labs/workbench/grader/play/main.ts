@@ -14,7 +14,7 @@ import { serveCalls } from '../calls.ts';
 import type { Setup } from '../protocol.ts';
 import { openHosts } from '../worker/host.ts';
 import { inputsIn } from '../worker/inputs.ts';
-import { observeReference } from '../worker/reference.ts';
+import { lacksReference, observeReference } from '../worker/reference.ts';
 import type { OpenedPlay, PlayApi, PlayJob } from './protocol.ts';
 import { beginningOfQuestion, playQuestion } from './question.ts';
 
@@ -49,7 +49,7 @@ serveCalls((setup: Setup): PlayApi => {
       pathOf: (file) => file,
     });
     ({ play } = referee);
-    return { beginning: beginningFor(lab, checkpoint, rules) };
+    return { beginning: beginningFor(lab, rules, lacksReference) };
   };
 
   const openQuestion = (id: string, name: string, job: PlayJob): OpenedPlay => {

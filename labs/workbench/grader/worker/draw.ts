@@ -12,13 +12,14 @@ import type { Picture } from '../../../pictures.ts';
 import type { PageContent } from '../../../../reference/picture/drawing.ts';
 import type { InputJob } from '../protocol.ts';
 import { sceneOf } from './inputs.ts';
-import { observeReference } from './reference.ts';
+import { lacksReference, observeReference } from './reference.ts';
 
 const [OWN, REFERENCE] = ['Your code', 'The reference'];
 
 const takesOf = async (loaded: LoadedCode, scene: ReplayInput): Promise<PageContent> => {
   const { check, input } = scene;
   const own = await recordRun(loaded, scene, (file) => file);
+  if (lacksReference) return [{ label: OWN, recording: own }];
   const run = check.recording!(input, await observeReference(check, input));
   return [
     { label: OWN, recording: own },
@@ -35,7 +36,7 @@ const illustrationsOf = async (
   const { law, question } = scene.check;
   const { standIns, ...shown } = await illustrate(loaded, scene, picture, (file) => file);
   const own = { label: OWN, title: titleOf(scene, loaded.lab, standIns), law, ...shown };
-  if (question || shown.problem) return [own];
+  if (question || shown.problem || lacksReference) return [own];
   const input = picture.detailed?.(scene.input) ?? scene.input;
   const drawings = picture.draw(input, await observeReference(scene.check, input), undefined);
   return [own, { label: REFERENCE, title: titleOf(scene, loaded.lab), law, drawings }];

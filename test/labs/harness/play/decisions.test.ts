@@ -5,6 +5,7 @@ import { lettersAfter, withDecisions } from '#labs/harness/play/decisions.ts';
 import { skippedIn } from '#labs/harness/play/guide.ts';
 import { rulesOf } from '#labs/harness/play/lab-rules.ts';
 import { lettersOf, stepFor } from '#labs/harness/play/letters.ts';
+import * as register from '#labs/lab-16-register/reference.ts';
 import { createRandom } from '#reference/sim/random.ts';
 
 const OTHER_STEPS = {
@@ -17,9 +18,10 @@ const OTHER_STEPS = {
 const referenceOf = async (number) => {
   const lab = findLab(number);
   const { own, reference } = await lab.checkpoint();
+  const parts = number === '16' ? { register } : reference;
   const rules = rulesOf(lab, own, undefined);
   const record = (steps) => {
-    const observation = rules.playCheck.observe(reference, rules.inputOf(steps));
+    const observation = rules.playCheck.observe(parts, rules.inputOf(steps));
     const recording = rules.recordingOf((rules.seenIn?.(observation) ?? observation).run);
     return { ...recording, events: withDecisions(recording.events) };
   };

@@ -4,6 +4,7 @@ import { drawFor } from '#labs/harness/grading/target.ts';
 import { readToken, writeToken, WRITTEN_CHARACTERS_MAX } from '#labs/harness/grading/token.ts';
 import { protocolChecks } from '#labs/harness/protocol-world/checks.ts';
 import { checkpoint } from '#labs/lab-16-register/checkpoint.ts';
+import * as register from '#labs/lab-16-register/reference.ts';
 import { CLUSTERS, forgetful, partsWith } from './sample.ts';
 
 const secondOf = (task, clusters = CLUSTERS) =>
@@ -84,7 +85,7 @@ describe('lab 16', () => {
   it('states the figure that its reference has', () => {
     const check = checkpoint.checks.find(({ figure }) => figure);
     const { value, reference, price } = check.figure(
-      check.figureInputs().map((input) => check.observe(checkpoint.reference, input)),
+      check.figureInputs().map((input) => check.observe({ register }, input)),
     );
     expect(value).toBe(reference);
     expect(price).toMatch(/^(\d+) ms .* the reference \1$/);

@@ -13,7 +13,7 @@ itWithGit('neither a handout nor an autograder takes in labs/mine', () => {
   execFileSync('git', ['init', '--quiet'], { cwd: root });
   execFileSync('git', ['add', '.'], { cwd: root });
   write(root, 'labs/mine/lab-02/frames.ts', '');
-  expect(kitFiles(root)).toEqual({ files, unknown: [], exams: [], withheld: [] });
+  expect(kitFiles(root)).toEqual({ files, unknown: [], exams: [], protocols: [], withheld: [] });
   expect(graderFiles(root)).toEqual(files);
 
   // Students can build the workbench, and an autograder has no use for it.
@@ -36,6 +36,12 @@ itWithGit('neither takes in decisions, or what a folder of marks remembers', () 
   for (const file of ['package.json', 'decisions.csv', ...withheld]) write(root, file, '');
   execFileSync('git', ['init', '--quiet'], { cwd: root });
   execFileSync('git', ['add', '.'], { cwd: root });
-  expect(kitFiles(root)).toEqual({ files: ['package.json'], unknown: [], exams: [], withheld });
+  expect(kitFiles(root)).toEqual({
+    files: ['package.json'],
+    unknown: [],
+    exams: [],
+    protocols: [],
+    withheld,
+  });
   expect(graderFiles(root)).toEqual(['package.json']);
 });
