@@ -1,7 +1,9 @@
 /** The smallest lab, built in a clone from the blocks of `labs/README.md`. It is no layer. */
-import { appendFileSync, cpSync, symlinkSync } from 'node:fs';
+import { appendFileSync, cpSync, existsSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { kitFiles } from '#labs/harness/class/handout/kit-files.ts';
+import { leftOutLines } from '#labs/harness/class/handout/lines.ts';
 import { typeErrors } from '#test/released/type-errors.ts';
 import { cleanUp, launch, ROOT, temporary, type Ran } from '#test/support/command.ts';
 import { textOf } from '#test/support/text.ts';
@@ -13,9 +15,11 @@ const filesUnder = (heading) => [
   ...sectionOf(heading).matchAll(/^`(\S+)`,.*:\n\n```\w+\n([^]*?)^```/gm),
 ];
 const FILES = filesUnder('The smallest lab');
+const PROTOCOL = filesUnder('A lab on any protocol');
 const ROW = /^```ts\n( +\{\n[^]*?)^```/m.exec(PAGE)![1]!;
 const COMMANDS = /^```sh\n([^]*?)\n```/m.exec(PAGE)![1]!.split('\n');
 const NAME = 'lab-14-counter';
+const REFERENCE = `labs/${NAME}/reference.ts`;
 
 const home = temporary();
 const [kit, handout] = [join(home, 'kit'), join(home, 'counters')];
@@ -91,9 +95,10 @@ test('with no adapter, no command offers a node or claims that one ran it', asyn
   });
 });
 
-test('with the two files for any protocol, it passes its reference and shrinks a wrong run', async () => {
-  addRow(ROW);
-  const files = filesUnder('A lab on any protocol');
+test('with the two files for any protocol, it passes its solution and shrinks a wrong run', async () => {
+  addRow(ROW.replace(/reference: .*/, 'reference: {},'));
+  rmSync(join(kit, REFERENCE));
+  const files = PROTOCOL;
   for (const [, file, text] of files) write(kit, file!, text!);
   expect(
     typeErrors(
@@ -102,16 +107,64 @@ test('with the two files for any protocol, it passes its reference and shrinks a
     ),
   ).toEqual([]);
   expect(sectionOf('A lab on any protocol').split('\n').length).toBeLessThan(100);
-  const reference = files[0]![2]!;
-  write(home, 'right/counter.ts', reference);
+  const solution = files[0]![2]!;
   write(
     home,
     'wrong/counter.ts',
-    reference.replace(/if \(!ids.*?\)\) /, '').replace('indexOf', 'lastIndexOf'),
+    solution.replace(/if \(!ids.*?\)\) /, '').replace('indexOf', 'lastIndexOf'),
   );
-  expect(await lab('14 of ../right')).toMatchObject({ code: 0 });
+  expect(await lab('14 of solution')).toMatchObject({ code: 0 });
   const { code, out } = await lab('14 of ../wrong');
   expect(code).toBe(1);
   expect(out).toMatch(/input +ask ann count, pass ann s1, lose s1 ann, calm\n/);
   expect(out).toContain('ann answers "count" with 2');
+});
+
+/** Gives the lab on a protocol a reference, which its row names, and changes its checkpoint. */
+const addReference = (change: (checkpoint: string) => string): void => {
+  const [solution, checkpoint] = PROTOCOL.map(([, , text]) => text!);
+  addRow(ROW);
+  write(kit, REFERENCE, solution!);
+  write(kit, `labs/${NAME}/checkpoint.ts`, change(checkpoint!));
+};
+const importing = (checkpoint: string): string =>
+  `import { client, server } from './reference.ts';\n${checkpoint}`.replace(
+    'reference: {}',
+    'reference: { counter: { client, server } }',
+  );
+
+test('a checkpoint that imports a reference which no check uses is graded, but not handed out', async () => {
+  addReference(importing);
+  expect(await lab('14 of solution')).toMatchObject({ code: 0 });
+  expect(() => kitFiles(kit)).toThrow(`In labs/${NAME}/checkpoint.ts, write "reference: {},"`);
+});
+
+test.each([
+  ['a check', (text) => text.replace('const once', 'const other = [server];\nconst once')],
+  ['versus', (text) => text.replace('notCovered', 'versus, notCovered')],
+])('a reference that %s uses stays, and the teacher is told', (_, use) => {
+  addReference((text) => use(importing(text)));
+  const found = kitFiles(kit);
+  expect(found.files).toContain(REFERENCE);
+  expect(leftOutLines(found).join()).toContain(REFERENCE);
+});
+
+test('a later handout removes a reference that only the row names, and the lab works there', async () => {
+  addReference((text) => text);
+  rmSync(join(kit, 'class.json'));
+  expect(existsSync(join(handout, REFERENCE))).toBe(true);
+  expect(await type(COMMANDS.at(-1)!)).toMatchObject({ code: 0, err: '' });
+  expect(existsSync(join(handout, REFERENCE))).toBe(false);
+  expect(await lab('14 of reference', handout)).toMatchObject({
+    code: 64,
+    err: expect.stringContaining('came without the reference'),
+  });
+  const labelsIn = async (cwd: string) => {
+    expect(await lab('14 of ../wrong html to ../page.html', cwd)).toMatchObject({ code: 1 });
+    return readFileSync(join(home, 'page.html'), 'utf8').match(
+      /(?<="label":")(?:The ref|\.\.)[^"]*/g,
+    );
+  };
+  expect(await labelsIn(handout)).toEqual(['../wrong']);
+  expect(await labelsIn(kit)).toEqual(['../wrong', 'The reference']);
 });

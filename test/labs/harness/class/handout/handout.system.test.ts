@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parseDocument } from 'yaml';
 import { classOf } from '#labs/harness/class/handout/class-of.ts';
 import { readDue } from '#labs/harness/class/handout/due.ts';
+import { isForStudents } from '#labs/harness/class/handout/kit-files.ts';
 import { classLines } from '#labs/harness/class/handout/lines.ts';
 import { cleanUp, environment, temporary } from '#test/support/command.ts';
 import { cloneOf, make, write } from '../clone.ts';
@@ -119,6 +120,13 @@ describe('a handout', () => {
       /^solutions|mutant|students\.csv|scratch|^test\/labs|^labs\/harness\/class\/cohort/;
     expect(files.filter((file) => hidden.test(file))).toEqual([]);
     expect(said).toContain('labs/lab-14-mine/scratch.md');
+  });
+
+  it('has no reference of a lab on a protocol, but those that checks compare with', () => {
+    expect(files.filter((file) => /^labs\/lab-(?:00|1[678])-.*\/reference/.test(file))).toEqual([]);
+    expect(files).toContain('labs/lab-02-frames/reference.ts');
+    // These samples of `explore` include a register, two-phase commit and an OR-set.
+    expect(isForStudents('test/support/protocols/register.ts')).toBe(false);
   });
 
   it('is a repository with one commit, in which nothing is left to commit', () => {
