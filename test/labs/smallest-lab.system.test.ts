@@ -1,6 +1,7 @@
 /** The smallest lab, built in a clone from the blocks of `labs/README.md`. It is no layer. */
 import { appendFileSync, cpSync, existsSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
+import { inflateRawSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { kitFiles } from '#labs/harness/class/handout/kit-files.ts';
 import { leftOutLines } from '#labs/harness/class/handout/lines.ts';
@@ -161,9 +162,9 @@ test('a later handout removes a reference that only the row names, and the lab w
   });
   const labelsIn = async (cwd: string) => {
     expect(await lab('14 of ../wrong html to ../page.html', cwd)).toMatchObject({ code: 1 });
-    return readFileSync(join(home, 'page.html'), 'utf8').match(
-      /(?<="label":")(?:The ref|\.\.)[^"]*/g,
-    );
+    const [, data] = /id="takes">([^<]*)/.exec(readFileSync(join(home, 'page.html'), 'utf8'))!;
+    const takes = JSON.parse(inflateRawSync(Buffer.from(data!, 'base64')).toString());
+    return takes.map(({ label }) => label);
   };
   expect(await labelsIn(handout)).toEqual(['../wrong']);
   expect(await labelsIn(kit)).toEqual(['../wrong', 'The reference']);
