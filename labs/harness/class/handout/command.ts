@@ -1,4 +1,4 @@
-/** `npm run grade handout`: makes the kit as students get it, without solutions. */
+/** `npm run grade handout`: makes the kit as students get it. */
 import { join, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { Fault } from '#contracts/faults.ts';
@@ -57,7 +57,7 @@ const build = async (
 export const handout: Command = {
   usage: 'OUT',
   summary:
-    'makes the kit as students get it, without solutions: a git repository in the new folder OUT, or a further commit if OUT is an earlier handout',
+    'makes the kit as students get it, without the folder `solutions`: a git repository in the new folder OUT, or a further commit if OUT is an earlier handout',
   words: {
     class: { value: 'NAME', summary: 'the name of the class', byDefault: 'the name of the folder' },
     due: {

@@ -13,17 +13,22 @@ import { cloneOf, make, write } from '../clone.ts';
 
 afterAll(cleanUp);
 
-const CLASS = { schema: 'murmuration/class/1', class: 'icn-2027', seed: 'a'.repeat(32) } as const;
+const CLASS = {
+  schema: 'murmuration/class/1',
+  class: 'icn-2027',
+  seed: 'a'.repeat(32),
+  timeZone: Temporal.Now.timeZoneId(),
+} as const;
 
 describe('the time when work is due', () => {
   it.each([
     ['2027-03-01T23:59Z', '2027-03-01T23:59:00Z'],
     ['2027-03-01t23:59:30z', '2027-03-01T23:59:00Z'],
     ['2027-03-01 23:59 UTC', '2027-03-01T23:59:00Z'],
-    ['2027-03-01 23:59+01:00', '2027-03-01T22:59:00Z'],
-    ['2027-03-01T23:59 -0500', '2027-03-02T04:59:00Z'],
-    ['2027-03-01', new Date(2027, 2, 1, 23, 59).toISOString().replace('.000Z', 'Z')],
-    ['2027-03-01 08:00', new Date(2027, 2, 1, 8).toISOString().replace('.000Z', 'Z')],
+    ['2027-03-01 23:59+01:00', '2027-03-01T23:59:00+01:00'],
+    ['2027-03-01T23:59 -0500', '2027-03-01T23:59:00-05:00'],
+    ['2027-03-01', '2027-03-01T23:59:00'],
+    ['2027-03-01 08:00', '2027-03-01T08:00:00'],
   ])('%s is %s', (typed, due) => {
     expect(readDue(typed)).toBe(due);
   });
@@ -41,6 +46,18 @@ describe('the class of a handout', () => {
     const classes = [1, 2].map(() => classOf(undefined, { out: '/home/ann/icn-2027' }));
     expect(classes[0]).toEqual({ ...CLASS, seed: expect.stringMatching(/^[0-9a-f]{32}$/) });
     expect(classes[0]!.seed).not.toBe(classes[1]!.seed);
+  });
+
+  it('reads later dates in its own zone, and takes no zone that a date contradicts', () => {
+    const inChatham = { ...CLASS, timeZone: 'Pacific/Chatham' };
+    expect(classOf(inChatham, { out: '/x', due: '2027-03-01', dates: '02=2027-06-01' })).toEqual({
+      ...inChatham,
+      due: '2027-03-01T23:59:00+13:45',
+      dates: { '02': '2027-06-01T23:59:00+12:45' },
+    });
+    expect(classOf(undefined, { out: '/x', due: '2027-03-01T23:59-00:15' })).not.toHaveProperty(
+      'timeZone',
+    );
   });
 
   it('keeps its seed in a second handout, also with a later due date', () => {
