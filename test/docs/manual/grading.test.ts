@@ -87,6 +87,7 @@ describe('its tables of fields', () => {
         dates: 0,
         weights: 0,
         penalty: 0,
+        timeZone: 0,
       }),
     ],
     ['Fields of a lab', Object.keys(resultSchema.shape)],

@@ -15,7 +15,7 @@ it('no other source file writes files, except where the kit chooses folder and n
     /^labs\/harness\/(class\/cohort\/unpack|class\/submissions\/(clone|take-files)|commands\/diff|graft\/(graft|cluster\/server)|matrix\/subjects|play\/opening)\.ts$/,
     /^labs\/(harness\/(book\/book|context\/(state|trouble))|lab-10-snapshot\/killing)\.ts$/,
     // A folder that is named by the hash of its files.
-    /^labs\/harness\/class\/cohort\/punctual\/(earlier-release|kept)\.ts$/,
+    /^labs\/harness\/class\/cohort\/versions\/(earlier-release|kept)\.ts$/,
     // Only new files, or lines that are added to a file of a lab.
     /^labs\/harness\/(class\/cohort\/kept-files|class\/handout\/(gradescope|write)|course\/new|context\/(earlier|folder|seed)|play\/open-world)\.ts$/,
   ];
