@@ -2,7 +2,7 @@
  * Loads the programs that the teacher's report on copying compares: a student's files, and the stub and the correct
  * programs of a lab. Each file is split into pieces, which are its functions and statements.
  */
-import { existsSync, readdirSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { build, transform } from 'esbuild';
 import { ROOT } from '#start/built.mjs';
@@ -81,7 +81,22 @@ const formsOf = async (file: string): Promise<Forms> => {
   return [text, ...texts].map(piecesOf);
 };
 
-/** The files of the reference and all that they import. The catalogue often names only a thin wrapper for a lab. */
+/** The names of a file's exported functions, apart from `create`, which nearly every layer has. */
+const functionsIn = (file: string): readonly string[] =>
+  readFileSync(file, 'utf8').match(/(?<=^export const )(?!create\b)[a-z]\w*/gm) ?? [];
+
+/** The files of the node's layers that have a function of the lab's stub. A student may paste one in its place. */
+const layersFitting = (lab: Lab): readonly string[] => {
+  const wanted = new Set(sourcesIn(stubOf(lab)).flatMap(functionsIn));
+  return sourcesIn(path.join(ROOT, 'reference', 'layers')).filter((file) =>
+    functionsIn(file).some((name) => wanted.has(name)),
+  );
+};
+
+/**
+ * The files of the reference and all that they import, and the layers that fit the lab. The catalogue often names only
+ * a thin wrapper for a lab.
+ */
 const referenceOf = async (lab: Lab): Promise<readonly string[]> => {
   const named = Object.values(lab.reference).filter((file) => existsSync(path.join(ROOT, file)));
   // If the reference of a teacher's lab does not build, the named files are compared.
@@ -103,7 +118,7 @@ const referenceOf = async (lab: Lab): Promise<readonly string[]> => {
       if (!external && SOURCE.test(next) && !GIVEN.test(next)) files.add(next);
     }
   }
-  return [...files].map((file) => path.join(ROOT, file));
+  return [...new Set([...[...files].map((file) => path.join(ROOT, file)), ...layersFitting(lab)])];
 };
 
 /**

@@ -5,6 +5,7 @@ import { buildSync } from 'esbuild';
 import { afterAll, expect, it } from 'vitest';
 import { allLabs, type Lab } from '#labs/catalog.ts';
 import { kitFiles } from '#labs/harness/class/handout/kit-files.ts';
+import { sameText } from '#labs/harness/class/report/same-text.ts';
 import { grade, stop } from '#labs/harness/grading/grade.ts';
 import { cleanUp, ROOT, temporary } from '#test/support/command.ts';
 import { textOf } from '#test/support/text.ts';
@@ -46,7 +47,12 @@ const loads = (file: string): boolean =>
 const isOfOtherLab = (file: string, lab: Lab): boolean =>
   allLabs().some((other) => other !== lab && Object.values(other.reference).includes(file));
 
-/** The most points, and the first file that earns them. */
+const isNamedByMarking = async (lab: Lab, folder: string): Promise<boolean> => {
+  const students = [{ folderOf: () => folder, grade: { labs: [] } }];
+  return (await sameText({ labs: [lab], students })).some(({ kit }) => kit !== undefined);
+};
+
+/** The most points, and the first file that earns them. Marking must name each file that earns any. */
 const bestIn = async (lab: Lab): Promise<readonly [number, string?]> => {
   let best: readonly [number, string?] = [0];
   const stub = `labs/${lab.name}/stub`;
@@ -60,6 +66,7 @@ const bestIn = async (lab: Lab): Promise<readonly [number, string?]> => {
       cpSync(join(ROOT, stub), folder, { recursive: true });
       write(folder, target, pasted(file));
       const { points } = await grade({ lab, subject: file, folder, seed: '1', ownSeed: '1' });
+      if (points > 0) expect([file, await isNamedByMarking(lab, folder)]).toEqual([file, true]);
       if (points > best[0]) best = [points, file];
     }
   }
