@@ -42,7 +42,7 @@ export const PERCENT_RANGE = [0, 100] as const;
 
 const isTimeZone = (name: string): boolean => {
   try {
-    return new Temporal.ZonedDateTime(0n, name).timeZoneId !== '';
+    return new Intl.DateTimeFormat('en', { timeZone: name }).format() !== '';
   } catch {
     return false;
   }

@@ -13,7 +13,7 @@ import {
   type ClassFile,
 } from '#labs/harness/context/class-file.ts';
 import { byLabNumber, withLabNumbers } from '../labs.ts';
-import { inZone, offsetOf, readDue } from './due.ts';
+import { inZone, offsetIn, offsetOf, readDue } from './due.ts';
 
 const SEED_BYTES = 16;
 const NAME_LENGTH_MAX = 100;
@@ -60,7 +60,7 @@ const readPairs = <Value>(
 type MarkingRules = Pick<ClassFile, 'dates' | 'weights' | 'penalty'>;
 
 /** A lab that is not named again keeps its date and its weight. */
-const rulesOf = (known: MarkingRules, wanted: Wanted, timeZone: string): MarkingRules => {
+const rulesOf = (known: MarkingRules, wanted: Wanted, timeZone?: string): MarkingRules => {
   const dates = {
     ...known.dates,
     ...readPairs(wanted.dates, 'dates', (text, word) => inZone(readDue(text, word), timeZone)),
@@ -80,9 +80,15 @@ const rulesOf = (known: MarkingRules, wanted: Wanted, timeZone: string): Marking
   };
 };
 
+/** The name of this computer's zone. It has none if the variable TZ holds something else, such as `CET-1`. */
+const zoneHere = (): string | undefined => {
+  const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
+  return timeZone === 'Etc/Unknown' ? undefined : timeZone;
+};
+
 /** Whether a date could have been typed in this zone. A date in UTC says nothing about the zone of its class. */
 const fitsZone = (time: string, timeZone: string): boolean =>
-  ['Z', Temporal.Instant.from(time).toZonedDateTimeISO(timeZone).offset].includes(offsetOf(time)!);
+  ['Z', offsetIn(timeZone, Date.parse(time))].includes(offsetOf(time)!);
 
 /**
  * Returns the class of the teacher's clone with the changes that were typed, or else a new class with a seed of its
@@ -102,11 +108,11 @@ export const classOf = (known: ClassFile | undefined, wanted: Wanted): ClassFile
     );
   }
   const labs = wanted.labs ?? known?.labs;
-  const timeZone = known?.timeZone ?? Temporal.Now.timeZoneId();
+  const timeZone = known?.timeZone ?? zoneHere();
   const due = wanted.due === undefined ? known?.due : inZone(readDue(wanted.due), timeZone);
   const rules = rulesOf(known ? withLabNumbers(known) : {}, wanted, timeZone);
   const times = [due ?? [], Object.values(rules.dates ?? {})].flat();
-  const isZoneKnown = known?.timeZone ?? times.every((time) => fitsZone(time, timeZone));
+  const isStored = timeZone && (known?.timeZone ?? times.every((time) => fitsZone(time, timeZone)));
   return {
     schema: 'murmuration/class/1',
     class: known?.class ?? name,
@@ -114,7 +120,7 @@ export const classOf = (known: ClassFile | undefined, wanted: Wanted): ClassFile
     ...(due !== undefined && { due }),
     ...(labs && { labs }),
     ...rules,
-    ...(isZoneKnown && { timeZone }),
+    ...(isStored && { timeZone }),
   };
 };
 

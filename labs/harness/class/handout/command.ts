@@ -35,7 +35,7 @@ const CLASS_KIND = textKind('a class file', /"murmuration\/class\/1"/);
 const zoneText = ({ timeZone }: ClassFile): string =>
   timeZone
     ? `${timeZone}, for dates and times that name none. It is the field timeZone of ${CLASS_FILE}.`
-    : `not stored, because the offset of a date is not this computer's. Marking uses the offset of each lab's date.`;
+    : `not known, so marking uses the offset of each lab's date. You can add a field like "timeZone": "Europe/Berlin" to ${CLASS_FILE}.`;
 
 /** Writes these files into an empty folder, checks them, and returns that folder. */
 const build = async (

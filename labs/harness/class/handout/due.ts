@@ -26,15 +26,31 @@ export const readDue = (text: string, word = 'due'): string => {
 export const offsetOf = (time: string): string | undefined =>
   /(?:Z|[+-]\d\d:\d\d)$/.exec(time)?.[0];
 
+const DAY_MS = 86_400_000;
+/** Making a format is slow, so each zone has one. */
+const formats = new Map<string | undefined, Intl.DateTimeFormat>();
+
 /**
- * Adds the offset of a zone to a time in ISO 8601, unless the time has one.
- *
- * @param timeZone A name such as `Europe/Berlin`, or an offset such as `+01:00`.
+ * The offset of a zone at a moment, such as `+01:00` or `Z`. Temporal would give it too, but some builds of Node.js 26
+ * lack Temporal.
  */
-export const inZone = (time: string, timeZone: string): string =>
-  offsetOf(time)
-    ? time
-    : Temporal.PlainDateTime.from(time)
-        .toZonedDateTime(timeZone)
-        .toString({ timeZoneName: 'never' })
-        .replace('+00:00', 'Z');
+export const offsetIn = (timeZone: string | undefined, timeMs: number): string => {
+  const format = formats.getOrInsertComputed(
+    timeZone,
+    () => new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' }),
+  );
+  return offsetOf(format.format(timeMs))?.replace('+00:00', 'Z') ?? 'Z';
+};
+
+/**
+ * Adds the offset of a zone to a time in ISO 8601, unless the time has one. A time that a change of the clocks skips or
+ * repeats gets the offset from before the change.
+ *
+ * @param timeZone A name such as `Europe/Berlin`, an offset such as `+01:00`, or undefined for this computer's.
+ */
+export const inZone = (time: string, timeZone: string | undefined): string => {
+  if (offsetOf(time)) return time;
+  const nearby = [-DAY_MS, DAY_MS].map((ms) => offsetIn(timeZone, Date.parse(`${time}Z`) + ms));
+  const fitting = nearby.find((offset) => offsetIn(timeZone, Date.parse(time + offset)) === offset);
+  return time + (fitting ?? nearby[0]!);
+};

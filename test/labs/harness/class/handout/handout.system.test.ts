@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parseDocument } from 'yaml';
 import { classOf } from '#labs/harness/class/handout/class-of.ts';
-import { readDue } from '#labs/harness/class/handout/due.ts';
+import { inZone, readDue } from '#labs/harness/class/handout/due.ts';
 import { isForStudents } from '#labs/harness/class/handout/kit-files.ts';
 import { classLines } from '#labs/harness/class/handout/lines.ts';
 import { cleanUp, environment, temporary } from '#test/support/command.ts';
@@ -17,7 +17,7 @@ const CLASS = {
   schema: 'murmuration/class/1',
   class: 'icn-2027',
   seed: 'a'.repeat(32),
-  timeZone: Temporal.Now.timeZoneId(),
+  timeZone: new Intl.DateTimeFormat().resolvedOptions().timeZone,
 } as const;
 
 describe('the time when work is due', () => {
@@ -31,6 +31,16 @@ describe('the time when work is due', () => {
     ['2027-03-01 08:00', '2027-03-01T08:00:00'],
   ])('%s is %s', (typed, due) => {
     expect(readDue(typed)).toBe(due);
+  });
+
+  it.each([
+    ['2027-03-28T01:59:00', '+01:00'],
+    ['2027-03-28T02:30:00', '+01:00'],
+    ['2027-03-28T03:00:00', '+02:00'],
+    ['2027-10-31T02:30:00', '+02:00'],
+    ['2027-10-31T03:00:00', '+01:00'],
+  ])('%s in Berlin, where the clocks change that night, has the offset %s', (time, offset) => {
+    expect(inZone(time, 'Europe/Berlin')).toBe(time + offset);
   });
 
   it.each(['', 'tomorrow', '1.3.2027', '2027-02-30', '2027-03-01 25:00', '2027-13-01'])(
