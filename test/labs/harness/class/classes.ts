@@ -64,6 +64,17 @@ export const writeFiles = (folder: string, files: Files): void => {
   }
 };
 
+/** Every file in a folder of marks with its text, apart from the time at which a run read a repository. */
+export const marksFilesIn = (folder: string): string[][] =>
+  readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => join(entry.parentPath, entry.name))
+    .sort()
+    .map((file) => [
+      file.slice(folder.length),
+      readFileSync(file, 'utf8').replaceAll(/"time": ".*",(?=\s+"labs")/g, ''),
+    ]);
+
 /** @param special files with options of their own: a link has a mode */
 export const zipped = (
   files: Files,

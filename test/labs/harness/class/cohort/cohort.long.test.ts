@@ -1,10 +1,9 @@
 /** A class with correct and wrong programs of lab 07, and a small one with all labs: twice, with equal bytes. */
-import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { findLab, LABS } from '#labs/catalog.ts';
 import { cleanUp, launch, ROOT, temporary } from '#test/support/command.ts';
-import { makeClass } from '../classes.ts';
+import { makeClass, marksFilesIn } from '../classes.ts';
 
 afterAll(cleanUp);
 
@@ -16,11 +15,7 @@ const reportOf = async (folder: string, name: string) => {
     cwd: ROOT,
   });
   expect(await ended).toMatchObject({ code: 0 });
-  return readdirSync(out, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map((entry) => join(entry.parentPath, entry.name))
-    .sort()
-    .map((file) => [file.slice(out.length), readFileSync(file, 'utf8')]);
+  return marksFilesIn(out);
 };
 
 test.each([

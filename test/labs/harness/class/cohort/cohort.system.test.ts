@@ -1,5 +1,5 @@
 /** `npm run grade cohort` from the submissions to the report: twice, interrupted, and after a change. */
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { findLab } from '#labs/catalog.ts';
@@ -8,7 +8,7 @@ import { readGrade } from '#labs/harness/class/document.ts';
 import { readWords } from '#reference/terminal/words.ts';
 import { cleanUp, launch, type Ran, ROOT, temporary, within } from '#test/support/command.ts';
 import { envelopeIn } from '#test/support/envelope.ts';
-import { CLASS, makeClass, programsOf, writeFiles } from '../classes.ts';
+import { CLASS, makeClass, marksFilesIn, programsOf, writeFiles } from '../classes.ts';
 
 const LAB = findLab('01')!;
 const START = [join(ROOT, 'reference/start/start.mjs'), 'labs/harness/class/cli.ts', 'cohort'];
@@ -16,14 +16,6 @@ const START = [join(ROOT, 'reference/start/start.mjs'), 'labs/harness/class/cli.
 const start = (...words: readonly string[]) => launch(process.execPath, [...START, ...words]);
 const cohort = (...words: readonly string[]): Promise<Ran> =>
   within('the end of grade cohort', start(...words).ended);
-
-/** Every file of a folder with its text. */
-const filesOf = (folder: string) =>
-  readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map((entry) => join(entry.parentPath, entry.name))
-    .sort()
-    .map((file) => [file.slice(folder.length), readFileSync(file, 'utf8')]);
 
 const gradeOf = (out: string, name: string) =>
   readGrade(readFileSync(join(out, 'students', name, 'grade.json'), 'utf8'))!;
@@ -69,10 +61,7 @@ test('a run that was killed is continued, and ends with the same bytes', async (
   await killed.ended;
   const continued = await cohort(submissions, other);
   expect(continued.out).toMatch(/results? of an earlier run did not change/);
-  // The history has the time at which a run read a repository.
-  const timeless = (each: string) =>
-    filesOf(each).map(([name, text]) => [name, text.replace(/"time": ".*",(?=\s+"labs")/, '')]);
-  expect(timeless(other)).toEqual(timeless(out));
+  expect(marksFilesIn(other)).toEqual(marksFilesIn(out));
 });
 
 test('only what has changed is graded again', async () => {
@@ -93,7 +82,9 @@ test('only what has changed is graded again', async () => {
 });
 
 test('a second run counts the replaced files in one line', async () => {
-  const count = filesOf(out).filter(([name]) => /(?<!decisions)\.(?:html|csv)$/.test(name!)).length;
+  const count = marksFilesIn(out).filter(([name]) =>
+    /(?<!decisions)\.(?:html|csv)$/.test(name!),
+  ).length;
   const again = await cohort(submissions, out);
   expect(again.out.match(/replaced .*? in/g)).toEqual([`replaced ${count} earlier files in`]);
 });
@@ -115,13 +106,13 @@ test('a graded file that the teacher has changed is not replaced', async () => {
 test('a table to which the teacher added a column is refused before anybody is graded', async () => {
   const marks = join(out, 'marks.csv');
   writeFileSync(marks, readFileSync(marks, 'utf8').replace('notes', 'notes,oral exam'));
-  const before = filesOf(out);
+  const before = marksFilesIn(out);
   expect(await cohort(submissions, out)).toMatchObject({
     code: 64,
     out: '',
     err: expect.stringMatching(/marks\.csv\s+exists\s+and\s+is\s+not/),
   });
-  expect(filesOf(out)).toEqual(before);
+  expect(marksFilesIn(out)).toEqual(before);
 });
 
 test.each([

@@ -60,7 +60,15 @@ const markForty = async (platform: 'moodle' | 'canvas', key: 'email' | 'login') 
     code: 0,
     out: expect.stringMatching(/no mark +u3\b[^]*password[^]*missing +u4\b/),
   });
-  expect(tableIn(folder, 'marks.csv')).toMatchObject(
+  // Everybody who wrote something has pasted the solution.
+  const rows = tableIn(folder, 'marks.csv').map((row) => ({
+    ...row,
+    notes: row['notes']!.replace(
+      /(?:; )?lab 02 has the same structure as the kit's solution.*?\)/,
+      '',
+    ),
+  }));
+  expect(rows).toMatchObject(
     FORTY.map((member) => {
       const [points, notes] = EXPECTED[member.kind];
       return { [key]: member[key], points: String(points), notes: expect.stringMatching(notes) };

@@ -89,7 +89,7 @@ describe('the class of a handout', () => {
     const next = classOf(known, { out: '/x', dates, weights: '02=0.5', penalty: '10%' });
     expect(next).toEqual({
       ...CLASS,
-      dates: { '01': '2027-03-22T12:00:00Z', '02': '2027-03-29T21:59:00Z' },
+      dates: { '01': '2027-03-22T12:00:00Z', '02': '2027-03-29T23:59:00+02:00' },
       weights: { '02': 0.5, '07': 2 },
       penalty: { percentPerDay: 10, percentMax: 30 },
     });
