@@ -84,7 +84,7 @@ it(
         if (match) copies.push(`${lab.number} ${name}: ${match.kit}`);
       }
     }
-    // These have whole functions of the solution, and the last two extend one program.
+    // These have whole functions of the solution, and two of lab 15 extend one program.
     // The reference of lab 11 is its solution with a few small edits.
     expect(copies).toEqual([
       '06 correct program "by-identity": solution',
@@ -94,6 +94,7 @@ it(
       '15 correct program "by-hints": solution',
       '15 correct program "pre-vote": correct program "read-index"',
       '15 correct program "read-index": correct program "pre-vote"',
+      '17 correct program "retries-at-once": solution',
     ]);
   },
 );
