@@ -2,8 +2,8 @@
  * Topics: sets of records that nodes share. The policy of a topic defines who may take part, and how long records are
  * kept.
  *
- * Every node may read a ledger topic, and its records are never removed. A topic with a retention keeps only recent
- * records. These records survive a restart, and peers supply the missing ones.
+ * The records of a ledger topic are never removed. A topic with a retention keeps only recent records. These records
+ * survive a restart, and peers supply the missing ones.
  */
 import type { Did, Topic } from './identifiers.ts';
 import type { TopicAccess } from './trust.ts';
@@ -24,7 +24,10 @@ export interface Retention {
 /** The rules that a node applies to a topic. */
 export interface TopicPolicy {
   readonly topic: Topic;
+  /** Which members take part. The rule `Public` admits all of them. */
   readonly access: TopicAccess;
+  /** Whether keys that are no members may read too. Only with the rule `Public`. */
+  readonly isPublic?: true;
   readonly scope: TopicScope;
   /** The limits beyond which records are deleted. If undefined, the topic keeps every record permanently. */
   readonly retention?: Retention;
