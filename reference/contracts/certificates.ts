@@ -38,7 +38,7 @@ export type {
 } from './bodies.ts';
 export * from './council-statuses.ts';
 
-/** The topic of proposals and votes. Every node may read it. Only present and former stewards may publish in it. */
+/** The topic of proposals and votes. Members may read it. Only present and former stewards may publish in it. */
 export const COUNCIL_TOPIC: Topic = 'stewards:certificates';
 
 /**

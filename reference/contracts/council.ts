@@ -104,6 +104,9 @@ export interface AddedCurrencyRules extends Pick<AddedCurrencies, 'carriedBy'> {
 export type CouncilObjection =
   'council_impossible' | 'not_a_steward' | 'council_stopped' | 'council_behind';
 
+/** Each member's key, with the member's name if there is one. */
+export type Members = ReadonlyMap<Did, string | undefined>;
+
 /** The facts that the stewards decided in notices, and the further decisions that these facts require. */
 export interface Succession {
   /**
@@ -111,6 +114,11 @@ export interface Succession {
    * Returns the same object until the next certificate is accepted.
    */
   genesis(): Genesis;
+  /**
+   * The keys that the genesis or a certificate admits, without the replaced keys. A certificate counts as soon as it
+   * has its quorum: an earlier checkpoint may wait for entries that only the new member has.
+   */
+  members(): Members;
   views(): readonly ReplacementView[];
   successorOf: NodeCouncil['successorOf'];
   keysOf: NodeCouncil['keysOf'];

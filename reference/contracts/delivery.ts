@@ -10,8 +10,10 @@ import type { Did, RecordId, Topic } from './identifiers.ts';
 export interface SyncReport {
   /** True if a peer has answered, and both `ahead` and `unconfirmedIn` are empty. */
   readonly isComplete: boolean;
-  /** The connected peers that have answered during the exchange. */
+  /** The connected members that have answered during the exchange, and serve this node. */
   readonly answered: readonly Did[];
+  /** The connected peers that refuse this node the ledgers, because they do not know its key as a member's. */
+  readonly refusing: readonly Did[];
   /** The connected peers that claim to have records which this node lacks. */
   readonly ahead: readonly Did[];
   /** The topics in which records of this node still wait for a peer's confirmation. */
@@ -28,6 +30,9 @@ export interface NodeDelivery {
    * Waits until all records that this node has signed in ledgers so far are confirmed. Resolves with false on timeout.
    */
   waitForDelivery(timeoutMs: number): Promise<boolean>;
-  /** Waits until this node and its peers have exchanged the records of all topics, or until the timeout. */
+  /**
+   * Waits until this node and its peers have exchanged the records of all topics, or until the timeout. If this node is
+   * no member, the wait ends a moment after its peers have refused it.
+   */
   sync(timeoutMs: number): Promise<SyncReport>;
 }

@@ -1,12 +1,14 @@
 /**
- * The topic and the limits for requests to join a cooperative.
+ * Membership in a cooperative, and the topic and the limits for requests to join one.
  *
- * A newcomer publishes a note (a signed text) in a public topic, and the text is the name that the newcomer wants. The
- * note gives no rights. A steward (a member who votes on decisions) reads it, and proposes to admit the key that signed
- * it.
+ * A newcomer publishes a note (a signed text) with the name that she wants, and her node gives it to any peer. The note
+ * gives no rights. A steward (a member who votes on decisions) reads it, and proposes to admit the key that signed it.
  */
 import type { Topic } from './identifiers.ts';
 import type { TopicPolicy } from './topics.ts';
+
+/** What a node knows about a key. Only a `member` gets records: a thief may have a key that is replaced or frozen. */
+export type Membership = 'member' | 'unadmitted' | 'replaced' | 'frozen';
 
 /**
  * The topic of the requests. A node opens it as soon as a peer subscribes to it, so the topic spreads from the

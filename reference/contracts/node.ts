@@ -12,6 +12,7 @@ import type { ReadFeed } from './feed.ts';
 import type { Genesis } from './genesis.ts';
 import type { Cancel, Candidate } from './host.ts';
 import type { Did, Json, NetworkId, RecordId, Topic } from './identifiers.ts';
+import type { Membership } from './joining.ts';
 import type { Knowledge } from './knowledge.ts';
 import type { LayerReport } from './layers.ts';
 import type { Conflict, Credit, Dispute, HistoryRow, LedgerStatus, Verdict } from './ledger.ts';
@@ -273,6 +274,8 @@ export interface Node extends NodeCurrencies, NodeDelivery, NodeReplicas {
   readonly address: string | undefined;
   /** Whether a text is a valid DID. Use this function for every check of a DID. */
   isDid(text: string): boolean;
+  /** Whether a key belongs to a member, according to the records that this node holds. */
+  membership(did: Did): Membership;
 
   /**
    * Signs, commits and pushes a payment. Resolves when the payment is durable on this node. Rejects with a `Fault` if

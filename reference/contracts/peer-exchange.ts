@@ -14,7 +14,7 @@ export const ADDRESS_TOPIC: Topic = 'murmuration:addresses';
 /**
  * The policy of the topic. A note is valid until its author's addresses change, so in practice only the number of
  * records is limited. Membership decides who may take part. No access rule can express that, so
- * `node/peer-exchange/participants.ts` checks it.
+ * `node/access/access.ts` checks it.
  */
 export const ADDRESS_POLICY: TopicPolicy = {
   topic: ADDRESS_TOPIC,

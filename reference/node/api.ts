@@ -34,6 +34,7 @@ export interface ApiOptions {
   readonly layerReport: Node['layerReport'];
   readonly snapshots: SnapshotStore | undefined;
   readonly isDid: Node['isDid'];
+  readonly membership: Node['membership'];
   readonly store: Pick<RecordStore, 'read'>;
   readonly ledger: Pick<Ledger, 'balances' | 'shownBalances' | 'credit' | 'provided' | 'verdict'>;
   readonly trust: Pick<TrustLayer, 'trusted'>;
@@ -74,6 +75,7 @@ export const createApi = (options: ApiOptions): Node => {
     // Identity, start and stop.
     did: options.self,
     isDid: options.isDid,
+    membership: options.membership,
     get network() {
       return { ...network, genesis: following.genesis() };
     },

@@ -1,8 +1,10 @@
 /** Starts and stops the parts of a node in the right order, and runs its periodic checks. */
 import type { HomeNotes } from '#contracts/acknowledged.ts';
+import type { Council } from '#contracts/certificates.ts';
 import type { Cancel, Host } from '#contracts/host.ts';
-import type { Node } from '#contracts/node.ts';
+import type { Node, NodeEvent } from '#contracts/node.ts';
 import type { Listener } from '#contracts/transport.ts';
+import { isFreeze } from '#reference/layers/shared/freeze.ts';
 import type { OwnChain } from './authoring/own-chain.ts';
 import type { SigningGuard } from './authoring/signing-guard.ts';
 import type { Delivery } from './delivery/delivery.ts';
@@ -29,7 +31,8 @@ export interface LifecycleOptions {
   readonly guard: Pick<SigningGuard, 'start'>;
   readonly ownChain: Pick<OwnChain, 'stop'>;
   readonly steward: Pick<Steward, 'start' | 'stop'>;
-  readonly topicPeers: Pick<TopicPeers, 'start' | 'review'>;
+  readonly topicPeers: Pick<TopicPeers, 'start' | 'review' | 'repeatRefused'>;
+  readonly chain: Pick<Council, 'next'>;
   readonly privateTopics: Pick<PrivateTopics, 'review'>;
   readonly snapshotter: Pick<Snapshotter, 'start' | 'stop'>;
   readonly peering: Pick<Peering, 'accept' | 'add' | 'stop'>;
@@ -43,16 +46,22 @@ export interface Lifecycle extends Pick<Node, 'start' | 'stop'> {
 }
 
 export const createLifecycle = (options: LifecycleOptions): Lifecycle => {
-  const { host, notes, events, effectRunner, resumePointWriter, clocks, guard } = options;
+  const { host, notes, events, effectRunner, resumePointWriter, clocks, guard, chain } = options;
   const { ownChain, steward, topicPeers, privateTopics, snapshotter, peering, delivery } = options;
   let listener: Listener | undefined;
   let reviewing: Cancel | undefined;
+  let nextNumber = chain.next.number;
 
-  const review = (): void => {
+  const reviewReaders = (): void => {
     privateTopics.review();
     topicPeers.review();
+  };
+
+  const review = (): void => {
+    reviewReaders();
     reviewing = host.after(REVIEW_MS, () => {
       clocks.review();
+      topicPeers.repeatRefused();
       review();
     });
   };
@@ -60,6 +69,7 @@ export const createLifecycle = (options: LifecycleOptions): Lifecycle => {
   /** Stops the background work of the node's parts. It is called if the store fails, and when the node stops. */
   const end = (): void => {
     reviewing?.();
+    reviewing = undefined;
     resumePointWriter.stop();
     ownChain.stop();
     steward.stop();
@@ -69,8 +79,17 @@ export const createLifecycle = (options: LifecycleOptions): Lifecycle => {
     peering.stop();
   };
 
-  events.watch(({ event }) => {
-    if (event === 'failed') end();
+  /** Whether an event may have changed who is a member: a certificate has got its quorum, or a key is frozen. */
+  const changesMembers = (event: NodeEvent): boolean => {
+    if (event.event === 'delivered') return isFreeze(event.record);
+    if (event.event !== 'heard' || chain.next.number === nextNumber) return false;
+    nextNumber = chain.next.number;
+    return true;
+  };
+
+  events.watch((event) => {
+    if (event.event === 'failed') end();
+    else if (changesMembers(event) && reviewing) reviewReaders();
   });
 
   return {

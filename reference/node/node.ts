@@ -31,6 +31,7 @@
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { asJson } from '#contracts/records.ts';
+import { createReplacedKeys } from './access/replaced-keys.ts';
 import { createApi } from './api.ts';
 import { createAuthoring } from './authoring/authoring.ts';
 import { createDecisions } from './currencies/decisions.ts';
@@ -74,7 +75,7 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     coordination: options.coordination,
   });
   const { content, frames, records, store, policies, reconciliation } = stack;
-  const { ledger, council, trust, quarantine } = stack;
+  const { ledger, council, membership, trust, quarantine } = stack;
   const { gossips, attestations } = restored;
 
   // 2. Output: the effects of the layers go first to the store, and then to the network.
@@ -112,6 +113,7 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     store,
     ledger,
     council,
+    membership,
     trust,
     reconciliation,
     gossips,
@@ -139,6 +141,16 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     createLedgerAndCouncil: stack.createLedgerAndCouncil,
     latestNow: () => clocks.possible().latest,
   });
+  const replacedKeys = createReplacedKeys({
+    host,
+    council,
+    membership,
+    gossips,
+    gossipFor: stack.gossipFor,
+    read: store.read,
+    perform: effectRunner.perform,
+    sendUnchecked: sending.sendUnchecked,
+  });
   const topics = createTopics({
     self,
     host,
@@ -160,6 +172,11 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     publish,
     publishNote: statements.publish,
     queries,
+    onBarred(topic, peer): void {
+      delivery.holdings.forget(peer, [topic]);
+      if (replacedKeys.serves(topic, peer)) replacedKeys.offer(peer);
+    },
+    onRefused: (topic, peer): void => delivery.onRefused(topic, peer),
   });
   const { topicPeers, privateTopics, snapshotter } = topics;
   const following = createFollowing({
@@ -191,6 +208,7 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     topicPeers,
     peers,
     watch: events.watch,
+    isMember: () => membership(self) === 'member',
     isRecovering: () => guard.view().objection?.status === 'home_copied',
     tracksDelivery: options.tracksDelivery ?? false,
   });
@@ -220,6 +238,7 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     topicPeers,
     privateTopics,
     holdings: delivery.holdings,
+    replacedKeys,
     performRemote: topics.performRemote,
   });
   const peerExchange = createPeerExchange({
@@ -234,7 +253,6 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     peers,
     author,
     publish,
-    certificates: () => council.accepted.length,
     listening: (): string | undefined => lifecycle.address(),
     write: effectRunner.write,
   });
@@ -250,6 +268,7 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     guard,
     ownChain,
     steward,
+    chain: council.chain,
     topicPeers,
     privateTopics,
     snapshotter,
@@ -312,6 +331,7 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     layerReport: options.layerReport,
     snapshots,
     isDid: stack.isDid,
+    membership,
     store,
     ledger,
     trust,

@@ -16,12 +16,13 @@ import type { Reconciliation } from '#contracts/reconciliation.ts';
 import type { Records, SignedRecord } from '#contracts/records.ts';
 import type { TopicPolicy } from '#contracts/topics.ts';
 import type { TrustLayer } from '#contracts/trust.ts';
+import { createAccess, type Access } from './access/access.ts';
+import { createMembership } from './access/membership.ts';
 import { talliesIn } from './durable/acknowledging.ts';
 import { createRecordStore, type RecordStore } from './durable/record-store.ts';
 import { createLedgers, type Ledgers } from './currencies/ledgers.ts';
 import type { NodeOptions } from './options.ts';
 import { createHistory } from './operator/history.ts';
-import { createParticipants } from './peer-exchange/participants.ts';
 import {
   COUNCIL_POLICY,
   createPolicies,
@@ -58,7 +59,9 @@ export interface Stack extends LedgerAndCouncil {
   /** The store from which the layers read records. */
   readonly store: RecordStore;
   readonly policies: Policies;
-  readonly trust: TrustLayer;
+  readonly membership: Node['membership'];
+  /** The trust layer, whose rules on reading and publishing are narrowed by those of `access/access.ts`. */
+  readonly trust: TrustLayer & Access;
   readonly reconciliation: Reconciliation;
   readonly quarantine: Quarantine;
   /** Makes the gossip of one topic. */
@@ -131,32 +134,30 @@ export const createStack = (options: StackOptions): Stack => {
     COUNCIL_POLICY,
   ]);
   const { accessOf } = policies;
-  const trustOfMembers = layers.trust({
+  const trustLayer = layers.trust({
     self,
     genesis,
     accessOf,
     now,
     isGranted: ledger.isGranted,
   });
-  const isParticipant = createParticipants({ council, ledger, policies, read });
-  const trust: TrustLayer = {
-    ...trustOfMembers,
-    mayPublish(topic, author) {
-      // In the council's topic, only current and former stewards may publish.
-      if (topic === COUNCIL_TOPIC) return council.chain.isSteward(author);
-      if (topic === ADDRESS_TOPIC) return isParticipant(author);
-      return trustOfMembers.mayPublish(topic, author);
-    },
-    mayRead: (topic, peer) =>
-      topic === ADDRESS_TOPIC ? isParticipant(peer) : trustOfMembers.mayRead(topic, peer),
-  };
+  const membership = createMembership({ council, ledger, policies, read });
+  const access = createAccess({
+    self,
+    foundingLedgers: founding,
+    council,
+    policies,
+    trust: trustLayer,
+    membership,
+  });
+  const trust = { ...trustLayer, ...access };
   /**
    * Reads a note of the address topic. Hides it if its author's key is replaced or frozen, so that gossip does not
    * forward it.
    */
   const readAddressNote = (id: RecordId): SignedRecord | undefined => {
     const note = read(id);
-    return note && isParticipant(note.author) ? note : undefined;
+    return note && membership(note.author) === 'member' ? note : undefined;
   };
 
   const reconciliation = layers.reconciliation({ content });
@@ -191,6 +192,7 @@ export const createStack = (options: StackOptions): Stack => {
     unsigned,
     store,
     policies,
+    membership,
     trust,
     reconciliation,
     quarantine,

@@ -2,9 +2,9 @@
  * Takes the newcomers of a simulation with churn from an empty store to their first payment, with the steps that people
  * take in a real cooperative:
  *
- * 1. The node of the newcomer starts with the founding document, which does not name its key, and catches up.
- * 2. Meanwhile the steward proposes a grant of credit for the newcomer, and votes for it.
- * 3. When the node has caught up and has received the grant, the newcomer pays.
+ * 1. The node of the newcomer starts with the founding document, which does not name its key, and gets no records.
+ * 2. The steward proposes a grant of credit for the newcomer, and votes for it.
+ * 3. The members now serve the node. When it has caught up, the newcomer pays.
  *
  * A crash can undo a step. So a periodic review reads from the nodes which step is next.
  */

@@ -16,7 +16,6 @@ import { isPlainKey } from '#reference/host/key-file.ts';
 import { openStore } from '#reference/host/level-store.ts';
 import { isOpenToOthers } from '#reference/host/private-file.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
-import { commandLines } from '#reference/operations/shared/command-lines.ts';
 import { councilWaitLine } from '#reference/operations/shared/phrases.ts';
 import { printWarning } from '#reference/terminal/print.ts';
 import { openOffline } from '../daemon.ts';
@@ -163,7 +162,7 @@ export const waitLines = async (home: Home): Promise<readonly string[]> => {
     ];
   }
   return [
-    `The restored node signs again after a member who already holds its records has answered. If no such member is left: "${commandLines.claimAnyway}"`,
-    'A steward votes again after other stewards have answered. To see their names: npm run node status',
+    'The restored node signs again after a member who already holds its records has answered.',
+    'A steward votes again after other stewards have answered. To see for whom the node waits: npm run node status',
   ];
 };

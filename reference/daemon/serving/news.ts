@@ -14,11 +14,17 @@ import { gist } from '#reference/operations/council/gist.ts';
 import { effectOfFork } from '#reference/operations/credit/branches.ts';
 import { forkedKeys } from '#reference/operations/credit/forks.ts';
 import { fingerprintOf } from '#reference/operations/joining/fingerprint.ts';
-import { isRecent, requestsIn, TO_LIST, wishIn } from '#reference/operations/joining/requests.ts';
+import {
+  isRecent,
+  isUnadmitted,
+  requestsIn,
+  TO_LIST,
+  wishIn,
+} from '#reference/operations/joining/requests.ts';
 import { paidBy } from '#reference/operations/payments/in-words.ts';
 import { decisionLine } from '#reference/operations/quarantine/views.ts';
 import { formatAmount } from '#reference/operations/shared/amounts.ts';
-import { membersOf, nameOf } from '#reference/operations/shared/people.ts';
+import { nameOf } from '#reference/operations/shared/people.ts';
 import { brief, noteOf } from '#reference/operations/shared/phrases.ts';
 import { unitOf, unitText } from '#reference/operations/shared/units.ts';
 import { someOf } from '#reference/terminal/printable.ts';
@@ -96,7 +102,7 @@ const forkNews = (node: Node, decision: MergeDecision): string | undefined => {
 /** A request to join is news only to a steward, and only while it is open. */
 const requestNews = (node: Node, record: SignedRecord): string | undefined => {
   const { author } = record;
-  if (!node.council.view().isSteward || !isRecent(node, record) || membersOf(node).has(author))
+  if (!node.council.view().isSteward || !isRecent(node, record) || !isUnadmitted(node, author))
     return undefined;
   const name = wishIn(record);
   const wish = name === null ? '' : ` as "${allPrintable(name)}"`;

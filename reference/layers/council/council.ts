@@ -10,6 +10,7 @@
  *   heads.ts             chooses the checkpoint that this node would propose
  *   decisions.ts         checks whether a decision can be certified at all
  *   facts.ts             reads names, currencies and replaced keys from notices (certificates that carry a fact)
+ *   members.ts           lists the keys that are admitted
  *   succession.ts        computes the decisions that result from notices
  *   added-currencies.ts  handles decisions about a currency that was added after the founding
  *
@@ -55,7 +56,12 @@ export const create: CreateCouncilLayer = (options) => {
   const certificates: Certified[] = [];
   const faultsMax = (): number => swarm.quorum(chain.office.stewards.length).faultsMax;
   const ordering = createOrdering({ self, content, chain, certified: certificates, faultsMax });
-  const succession = createSuccession({ ...options, chain, certificates: accepted, checkpoint });
+  const succession = createSuccession({
+    ...options,
+    certificates: accepted,
+    certified: certificates,
+    checkpoint,
+  });
   const evidence = (): readonly CouncilEvidence[] =>
     chain.evidence().filter((each) => !ordering.isExcused(each));
 

@@ -8,15 +8,15 @@
 import {
   HEADS_MAX,
   type Certified,
-  type Council,
   type Decision,
   type GrantDecision,
   type NodeCouncil,
   type Replacement,
 } from '#contracts/certificates.ts';
-import type { CouncilLayerOptions, Succession } from '#contracts/council.ts';
+import type { CouncilLayerOptions, Members, Succession } from '#contracts/council.ts';
 import { ledgerTopic, type Did, type Json } from '#contracts/identifiers.ts';
-import { createFacts } from './facts.ts';
+import { createFacts, type Facts } from './facts.ts';
+import { membersAfter } from './members.ts';
 import { NO_DISPUTE, NOTICE_HEADS_MAX, noticeIn, noticeOf } from './notices.ts';
 import { createCredits, grantsAfter } from './promises.ts';
 import {
@@ -28,9 +28,10 @@ import {
 } from './replacements.ts';
 
 export interface SuccessionOptions extends Omit<CouncilLayerOptions, 'swarm'> {
-  readonly chain: Pick<Council, 'certificates'>;
   /** The certificates that this node has accepted. The list grows. */
   readonly certificates: readonly Certified[];
+  /** The certificates that have a quorum of votes, whether or not this node has accepted them. The list grows. */
+  readonly certified: readonly Certified[];
   readonly checkpoint: NodeCouncil['checkpoint'];
 }
 
@@ -51,8 +52,16 @@ interface Step {
 }
 
 export const createSuccession = (options: SuccessionOptions): Succession => {
-  const { chain, certificates, genesis, content, ledger } = options;
+  const { certificates, certified, genesis, content, ledger } = options;
   const facts = createFacts(options);
+
+  let factsAhead: Facts | undefined;
+  /** The facts of all certificates with a quorum. They differ from `facts` only while a checkpoint waits. */
+  const certifiedFacts = (): Facts =>
+    certified.length === certificates.length
+      ? facts
+      : (factsAhead ??= createFacts({ ...options, certificates: certified }));
+  let cached: { readonly count: number; readonly members: Members } | undefined;
 
   const entriesOf: SettledLedgers['entriesOf'] = (topic, account) =>
     options.history(topic, account).map(({ record, change, settled }) => ({
@@ -163,13 +172,15 @@ export const createSuccession = (options: SuccessionOptions): Succession => {
     noticeIn: facts.noticeIn,
     notice: facts.notice,
     isRespelling: facts.isRespelling,
+    members() {
+      const count = certified.length;
+      if (cached?.count !== count)
+        cached = { count, members: membersAfter(certified, certifiedFacts()) };
+      return cached.members;
+    },
     successorOf(account) {
-      if (facts.replacements().has(account)) return facts.newest(account);
-      for (const { proposal } of chain.certificates(certificates.length)) {
-        const fact = facts.noticeIn(proposal.body.decision)?.fact;
-        if (fact && 'replaces' in fact && fact.replaces === account) return fact.account;
-      }
-      return undefined;
+      const { replacements, newest } = certifiedFacts();
+      return replacements().has(account) ? newest(account) : undefined;
     },
     keysOf: (account) => keysBehind(account, [...facts.replacements().values()]),
     promised,

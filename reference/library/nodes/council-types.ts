@@ -201,6 +201,8 @@ export interface WaitingList {
     flags: string[];
     /** The member whose name looks like the requested one. */
     namesake?: string;
+    /** The key has a balance, which its owner can neither see nor spend until she is admitted. */
+    hasBalance?: true;
   }[];
   /** Whether older requests may have been dropped. */
   isFull: boolean;

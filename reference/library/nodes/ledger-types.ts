@@ -73,6 +73,8 @@ export interface Obstacles {
 
 /** The answer of `ledger.balance`. */
 export interface Balances extends Unit, Obstacles {
+  /** A warning if this node's key is no member's, so that peers give it no records. */
+  notServed?: string;
   /** The accounts that appear in a ruling, or in an entry that counts. */
   accounts: Account[];
   /** The members who are not in `accounts`. */
@@ -144,6 +146,8 @@ export interface FeedItem {
 
 /** The answer of `ledger.feed`. */
 export interface FeedPage extends Unit {
+  /** As in `Balances`. */
+  notServed?: string;
   account: string;
   /** The new and changed items. Each replaces an earlier item with the same id. */
   items: FeedItem[];
@@ -197,6 +201,8 @@ export interface HistoryPage extends Unit {
   others: EntryCount[];
   idle: (Unit & { balance: string })[];
   isSteward: boolean;
+  /** As in `Balances`. */
+  notServed?: string;
 }
 
 /** A dispute about an entry. */

@@ -41,7 +41,6 @@ import { createAuthor, type Author } from './author.ts';
 import { createContests } from './contest.ts';
 import { createCouncilRecovery } from './council-recovery.ts';
 import { createFreezing } from './freezing.ts';
-import { createMembers } from './members.ts';
 import { createOwnChain, type OwnChain } from './own-chain.ts';
 import { createPublisher, type Publish } from './publisher.ts';
 import { createSigningGuard, type SigningGuard } from './signing-guard.ts';
@@ -62,6 +61,7 @@ export interface AuthoringOptions {
   readonly store: Pick<RecordStore, 'read' | 'ownTip' | 'ownEnd' | 'missing' | 'accept'>;
   readonly ledger: Ledgers;
   readonly council: CouncilLayer;
+  readonly membership: Node['membership'];
   readonly trust: Pick<Trust, 'mayPublish'>;
   readonly reconciliation: Pick<Reconciliation, 'summarise'>;
   readonly gossips: Gossips;
@@ -101,7 +101,7 @@ export const createAuthoring = (options: AuthoringOptions): Authoring => {
     peers,
     commandLines,
   });
-  const members = createMembers(council);
+  const { members } = council.succession;
   const isSteward = (did: Did): boolean => council.chain.office.stewards.includes(did);
   const guard = createSigningGuard({
     self,
@@ -117,6 +117,7 @@ export const createAuthoring = (options: AuthoringOptions): Authoring => {
     commandLines,
     pullBytesMax: settings.gossip.pullBytesMax,
     members,
+    membership: () => options.membership(self),
     witnesses: createWitnesses({
       self,
       host,

@@ -15,9 +15,11 @@
  */
 import type { HomeStatus, HomeView } from '#contracts/acknowledged.ts';
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
+import type { Members } from '#contracts/council.ts';
 import type { Effect } from '#contracts/effects.ts';
 import type { Host } from '#contracts/host.ts';
 import type { Did, Topic } from '#contracts/identifiers.ts';
+import type { Membership } from '#contracts/joining.ts';
 import type { Digest, TopicMessage } from '#contracts/messages.ts';
 import type { NodeEvent } from '#contracts/node.ts';
 import { refused, type Refused } from '#contracts/outcome.ts';
@@ -28,7 +30,6 @@ import type { RecordStore } from '../durable/record-store.ts';
 import { isDurable } from '../topics/policies.ts';
 import { gossipOf } from '../topics/gossips.ts';
 import type { CouncilRecovery } from './council-recovery.ts';
-import type { Members } from './members.ts';
 import { recoveryReason } from './recovery-reason.ts';
 import { createRecovery, type RecoveryOptions } from './recovery.ts';
 
@@ -63,6 +64,8 @@ export interface SigningGuardOptions extends RecoveryOptions {
   readonly emit: (event: NodeEvent) => void;
   readonly commandLines: Pick<CommandLines, 'claimHome' | 'claimAnyway' | 'dialPeer'>;
   readonly members: () => Members;
+  /** The membership of this node's key, according to its own records. */
+  readonly membership: () => Membership;
   /** Whether this node is a steward, according to the certificates that it has. */
   readonly isSteward: () => boolean;
   /** Whether this node needs no further digest before it signs in the council's topic (`own-chain.ts`). */
@@ -105,7 +108,7 @@ export interface SigningGuard {
 export const createSigningGuard = (options: SigningGuardOptions): SigningGuard => {
   const { self, host, gossips, reconciliation, home, store, peers, send, pullBytesMax } = options;
   const { councilRecovery, emit, commandLines, isSteward, isWitnessed } = options;
-  const { witnesses, isFounding, members } = options;
+  const { witnesses, isFounding, members, membership } = options;
   const recovery = createRecovery({
     self,
     host,
@@ -135,7 +138,15 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
     if (status !== 'home_copied') return reasons[status];
     const { isKeyCopied } = home;
     const { isStale } = witnesses;
-    const wait = { self, isKeyCopied, isRunning, members: members(), isStale, peers: peers() };
+    const wait = {
+      self,
+      membership: membership(),
+      isKeyCopied,
+      isRunning,
+      members: members(),
+      isStale,
+      peers: peers(),
+    };
     return recoveryReason(wait, commandLines);
   };
 

@@ -13,6 +13,7 @@
  */
 import * as z from 'zod';
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
+import type { Members } from '#contracts/council.ts';
 import type { Host } from '#contracts/host.ts';
 import type { Did, Topic } from '#contracts/identifiers.ts';
 import { CLOCK_COMPONENTS_MAX, type Digest, type TopicMessage } from '#contracts/messages.ts';
@@ -21,7 +22,6 @@ import type { EffectRunner } from '../durable/effect-runner.ts';
 import type { RecordStore } from '../durable/record-store.ts';
 import { gossipOf, type Gossips } from '../topics/gossips.ts';
 import { isDurable } from '../topics/policies.ts';
-import type { Members } from './members.ts';
 
 const STORE_KEY = 'recovery/witnesses';
 /**

@@ -13,7 +13,9 @@ import { Fault } from '#contracts/faults.ts';
 import type { Cancel, Host } from '#contracts/host.ts';
 import { ledgerTopic, type Did, type RecordId, type Topic } from '#contracts/identifiers.ts';
 import type { Ledger } from '#contracts/ledger.ts';
+import type { Announce } from '#contracts/messages.ts';
 import type { Node } from '#contracts/node.ts';
+import { asJson } from '#contracts/records.ts';
 import type { NodeReplicas } from '#contracts/replicas.ts';
 import type { EffectRunner } from '../durable/effect-runner.ts';
 import { gossipOf } from '../topics/gossips.ts';
@@ -36,11 +38,13 @@ export interface DeliveryOptions
   readonly host: Pick<Host, 'after' | 'monotonic' | 'randomBytes' | 'store'>;
   readonly ledger: Pick<Ledger, 'isSettled' | 'disputes'>;
   readonly effectRunner: Pick<EffectRunner, 'perform' | 'write'>;
-  readonly topicPeers: Pick<TopicPeers, 'subscribers'>;
+  readonly topicPeers: Pick<TopicPeers, 'subscribers' | 'subscription'>;
   /** The peers that are connected at the moment. */
   readonly peers: () => readonly Did[];
   readonly currencies: Node['currencies'];
   readonly watch: Node['watch'];
+  /** Whether this node's key belongs to a member, according to its own records. */
+  readonly isMember: () => boolean;
   /** Whether a restored node still waits for a member's answer. */
   readonly isRecovering: () => boolean;
   /** Whether the node probes in the background and stores confirmations. See `NodeOptions`. */
@@ -58,6 +62,11 @@ export interface Delivery extends NodeDelivery, Pick<NodeReplicas, 'lags'> {
     peers: readonly Did[],
     timeoutMs: number,
   ): Promise<readonly Did[]>;
+  /**
+   * Handles a peer's answer that this node may not read a topic. Members pull no ledger from a node that is no member,
+   * so such a node pushes its unconfirmed records, such as the freeze of its account.
+   */
+  onRefused(topic: Topic, peer: Did): void;
   /** Cancels all timers, and rejects all waiting calls. */
   stop(): void;
 }
@@ -176,6 +185,17 @@ export const createDelivery = (options: DeliveryOptions): Delivery => {
     holdings,
     lags: () => lags.list(holdings),
 
+    onRefused(topic, peer) {
+      holdings.forget(peer, [topic]);
+      if (!isLedger(topic) || options.isMember()) return;
+      const records = [...confirmations.unconfirmed(topic)]
+        .map((id) => read(id)!)
+        .sort((a, b) => a.sequence - b.sequence)
+        .map(asJson);
+      const message: Announce = { type: 'announce', topic, records, ids: [] };
+      if (records.length > 0) effectRunner.perform(topic, [{ effect: 'send', peer, message }]);
+    },
+
     async probe(topic, id, asked, timeoutMs) {
       const ofAsked = (): readonly Holding[] =>
         holdings.all().filter((each) => each.topic === topic && asked.includes(each.peer));
@@ -226,8 +246,12 @@ export const createDelivery = (options: DeliveryOptions): Delivery => {
         peers,
         ledgers,
         sendDigest,
+        subscription: topicPeers.subscription,
       });
-      await repeat(timeoutMs, () => exchange.isOver() && !options.isRecovering(), exchange.round);
+      const isOver = (): boolean =>
+        (exchange.isOver() && !options.isRecovering()) ||
+        (!options.isMember() && exchange.isRefused());
+      await repeat(timeoutMs, isOver, exchange.round);
       const report = exchange.report();
       // The fetched records and the confirmations must be durable before the report is returned.
       await effectRunner.write([]);

@@ -11,6 +11,7 @@ import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import { ADDRESS_TOPIC } from '#contracts/peer-exchange.ts';
 import { gossipOf, type Gossips } from '../topics/gossips.ts';
 import { isLedger } from '../topics/policies.ts';
+import type { TopicPeers } from '../topics/topic-peers.ts';
 import { tipsBy, type Confirmations } from './confirmations.ts';
 import type { Holding, Holdings } from './holdings.ts';
 
@@ -28,12 +29,15 @@ export interface ExchangeOptions {
   /** The ledgers of all currencies, including closed ledgers. */
   readonly ledgers: () => readonly Topic[];
   readonly sendDigest: (holding: Holding) => void;
+  readonly subscription: TopicPeers['subscription'];
 }
 
 export interface Exchange {
   /** Sends each peer at most one probe or announcement, which even the rate limit of a stranger allows. */
   round(): void;
   isOver(): boolean;
+  /** Whether only refusals have arrived, and for some time nothing else has happened. */
+  isRefused(): boolean;
   report(): SyncReport;
 }
 
@@ -89,14 +93,29 @@ export const createExchange = (options: ExchangeOptions): Exchange => {
     return !isLedger(topic) || confirmations.unconfirmed(topic).size === 0;
   };
 
+  const refuses = (peer: Did): boolean =>
+    options.ledgers().some((topic) => options.subscription(peer, topic).ofSelf === 'not_permitted');
+
   const report = (): SyncReport => {
     const all = required();
-    const answered = peersOf(all.filter(hasAnswered));
+    const refusing = peers().filter(refuses);
+    const answered = peersOf(all.filter(hasAnswered)).filter((peer) => !refusing.includes(peer));
     const ahead = peersOf(all.filter((holding) => !holdings.isCaughtUp(holding)));
     const topics = new Set([...gossips.keys(), ...options.ledgers()]);
     const unconfirmedIn = [...topics].filter((topic) => !isDelivered(topic, all));
     const isComplete = answered.length > 0 && ahead.length + unconfirmedIn.length === 0;
-    return { isComplete, answered, ahead, unconfirmedIn };
+    return { isComplete, answered, refusing, ahead, unconfirmedIn };
+  };
+
+  /** Whether for `LINGER_MS` no peer has sent a first digest, asked for records, or refused this node. */
+  const isQuiet = (): boolean => {
+    const all = required();
+    const count = all.reduce(
+      (sum, { requests }) => sum + requests,
+      all.length + peers().filter(refuses).length,
+    );
+    if (count !== progress.count) progress = { count, atMs: host.monotonic() };
+    return host.monotonic() - progress.atMs >= LINGER_MS;
   };
 
   for (const holding of holdings.all()) options.sendDigest(holding);
@@ -121,16 +140,18 @@ export const createExchange = (options: ExchangeOptions): Exchange => {
       }
     },
     isOver() {
-      const all = required();
-      const count = all.reduce((sum, { requests }) => sum + requests, all.length);
-      if (count !== progress.count) progress = { count, atMs: host.monotonic() };
+      const hasLingered = isQuiet();
       const { isComplete, answered } = report();
       if (!isComplete || topicCount !== gossips.size) return false;
       const isEverybodyDone =
         answered.length === peers().length &&
         holdings.all().every(holdings.isCaughtUp) &&
-        all.every((each) => lackedBy(each, 'all').length === 0);
-      return isEverybodyDone || host.monotonic() - progress.atMs >= LINGER_MS;
+        required().every((each) => lackedBy(each, 'all').length === 0);
+      return isEverybodyDone || hasLingered;
+    },
+    isRefused() {
+      const { answered, refusing, ahead } = report();
+      return isQuiet() && refusing.length > 0 && answered.length + ahead.length === 0;
     },
   };
 };

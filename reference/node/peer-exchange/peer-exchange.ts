@@ -2,8 +2,7 @@
  * Implements peer exchange (`contracts/peer-exchange.ts`), in which members publish their addresses in notes. Once a
  * second, it updates this node's note if necessary, and dials members at the addresses in their notes.
  *
- *   participants.ts  who may read and write notes
- *   own-note.ts      when this node writes one
+ *   own-note.ts      when this node writes a note
  *   dialable.ts      which addresses in a note may be dialled
  *   neighbours.ts    which members are dialled, and how often
  */
@@ -48,9 +47,7 @@ export interface PeerExchangeOptions extends Pick<OwnNoteOptions, 'author' | 'pu
   readonly gossips: Gossips;
   readonly store: Pick<RecordStore, 'read' | 'ownTip'>;
   readonly openTopics: Pick<OpenTopics, 'begin'>;
-  readonly topicPeers: Pick<TopicPeers, 'subscribers' | 'isConnected' | 'review'>;
-  /** How many certificates this node has accepted. */
-  readonly certificates: () => number;
+  readonly topicPeers: Pick<TopicPeers, 'subscribers' | 'isConnected'>;
   readonly peering: Pick<Peering, 'dialOnce' | 'dials' | 'cutPeers'>;
   /** The peers that are currently connected. */
   readonly peers: () => readonly Did[];
@@ -70,7 +67,6 @@ export const createPeerExchange = (
   let isDialling = false;
   let isStopped = false;
   let timer: Cancel | undefined;
-  let certificates = 0;
 
   const open = (): void => {
     if (!gossips.has(ADDRESS_TOPIC)) options.openTopics.begin(ADDRESS_POLICY);
@@ -129,10 +125,6 @@ export const createPeerExchange = (
     open();
     if (ownAddresses && round % ROUNDS_PER_LOOK === 0) void look(ownAddresses);
     timer = host.after(ROUND_MS, () => {
-      // A certificate may admit a new member. That member should get the notes at once, because the node that invited
-      // it may not stay online for long.
-      if (certificates !== options.certificates()) topicPeers.review();
-      certificates = options.certificates();
       ownNote.review();
       if (isDialling) neighbours.round();
       run(ownAddresses, round + 1);

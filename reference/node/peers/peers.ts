@@ -17,6 +17,8 @@ import type { Did, NetworkId } from '#contracts/identifiers.ts';
 import type { Records, Signer } from '#contracts/records.ts';
 import type { NodeSettings } from '#contracts/settings.ts';
 import type { TrustLayer } from '#contracts/trust.ts';
+import { createHeldDigests } from '../access/held-digests.ts';
+import type { ReplacedKeys } from '../access/replaced-keys.ts';
 import type { OwnChain } from '../authoring/own-chain.ts';
 import type { SigningGuard } from '../authoring/signing-guard.ts';
 import type { Holdings } from '../delivery/holdings.ts';
@@ -72,6 +74,7 @@ export interface PeersOptions {
   readonly topicPeers: TopicPeers;
   readonly privateTopics: Pick<PrivateTopics, 'takeInvitations' | 'onConnected' | 'onDisconnected'>;
   readonly holdings: Holdings;
+  readonly replacedKeys: ReplacedKeys;
   readonly performRemote: Topics['performRemote'];
 }
 
@@ -92,7 +95,10 @@ export const createPeers = (options: PeersOptions): Peers => {
   // These parts handle an incoming message.
   const rateLimits = createRateLimits({ trust, monotonic, count });
   const throttles = createThrottles(gossips, monotonic);
+  const heldDigests = createHeldDigests(trust);
   const receive = createReceiving({
+    heldDigests,
+    replacedKeys: options.replacedKeys,
     gossips,
     topicPeers,
     trust,
@@ -165,7 +171,7 @@ export const createPeers = (options: PeersOptions): Peers => {
     },
     onDisconnected(peer) {
       const parts = [topicPeers, privateTopics, effectRunner, rateLimits, conductReports, pacing];
-      for (const part of [...parts, throttles]) part.onDisconnected(peer);
+      for (const part of [...parts, throttles, heldDigests]) part.onDisconnected(peer);
       emit({ event: 'disconnected', peer });
     },
     onUnanswered: (address, reason) => emit({ event: 'unanswered', address, reason }),

@@ -7,6 +7,7 @@ import type { Host } from '#contracts/host.ts';
 import type { Did } from '#contracts/identifiers.ts';
 import type { GossipMessage, TopicMessage } from '#contracts/messages.ts';
 import type { Trust } from '#contracts/trust.ts';
+import { isPulledFromAnybody } from '../access/access.ts';
 import type { Counters } from '../operator/counters.ts';
 import type { ByteQuotas } from './byte-quotas.ts';
 import { fragmentsOf } from './fragmentation.ts';
@@ -27,8 +28,13 @@ export interface SendingOptions {
 export interface Sending {
   /** Sends a message in one frame. The caller must make sure that it is not too large for a frame. */
   readonly send: (peer: Did, message: GossipMessage) => void;
-  /** Sends a message of any length, in fragments if necessary, to those of the peers that may read its topic. */
+  /**
+   * Sends a message of any length, in fragments if necessary, to those of the peers that may read its topic. In a topic
+   * that is pulled from anybody, a request goes to all of the peers.
+   */
   readonly sendFragmented: (peers: readonly Did[], message: TopicMessage) => void;
+  /** Works like `sendFragmented`, but the caller must make sure that the peers may see the message. */
+  readonly sendUnchecked: Sending['sendFragmented'];
 }
 
 export const createSending = (options: SendingOptions): Sending => {
@@ -43,22 +49,28 @@ export const createSending = (options: SendingOptions): Sending => {
     return frame.length;
   };
 
+  const sendUnchecked: Sending['sendUnchecked'] = (peers, message) => {
+    if (message.type === 'digest') {
+      // Each link has its own base for a delta, so each peer gets its own frame.
+      for (const peer of peers) sendFrame([peer], session(peer)?.shorten(message) ?? message);
+      return;
+    }
+    const isAnswer = message.type === 'response' || message.type === 'pull-response';
+    for (const fragment of fragmentsOf(message)) {
+      const bytes = sendFrame(peers, fragment);
+      if (isAnswer) for (const peer of peers) byteQuotas.charge(monotonic(), peer, bytes);
+    }
+  };
+
   return {
     send: (peer, message) => void sendFrame([peer], message),
+    sendUnchecked,
     sendFragmented(peers, message) {
+      const { type, topic } = message;
+      const isOpen = (type === 'request' || type === 'pull-request') && isPulledFromAnybody(topic);
       // A peer may have lost its right to read since it joined, or while the step was committed.
-      const readers = peers.filter((peer) => trust.mayRead(message.topic, peer));
-      if (readers.length === 0) return;
-      if (message.type === 'digest') {
-        // Each link has its own base for a delta, so each reader gets its own frame.
-        for (const peer of readers) sendFrame([peer], session(peer)?.shorten(message) ?? message);
-        return;
-      }
-      const isAnswer = message.type === 'response' || message.type === 'pull-response';
-      for (const fragment of fragmentsOf(message)) {
-        const bytes = sendFrame(readers, fragment);
-        if (isAnswer) for (const peer of readers) byteQuotas.charge(monotonic(), peer, bytes);
-      }
+      const receivers = isOpen ? peers : peers.filter((peer) => trust.mayRead(topic, peer));
+      if (receivers.length > 0) sendUnchecked(receivers, message);
     },
   };
 };

@@ -33,21 +33,21 @@ export const isDurable = (topic: Topic): boolean => isLedger(topic) || topic ===
 /** Whether only the node itself opens a topic, closes it and publishes there. */
 export const isBuiltIn = (topic: Topic): boolean => isReserved(topic) || topic === ADDRESS_TOPIC;
 
-/** Everybody may read what the council decides. Only stewards may publish there (`mayPublish` in stack.ts). */
+/** All members may read what the council decides. Only stewards may publish there (`access/access.ts`). */
 export const COUNCIL_POLICY: TopicPolicy = {
   topic: COUNCIL_TOPIC,
   access: { access: 'Public' },
   scope: 'network',
 };
 
-/** Ledgers are public. Each node finds invalid entries by itself, and all find the same ones. */
+/** All members may read a ledger. Each node finds invalid entries by itself, and all find the same ones. */
 export const ledgerPolicy = (topic: Topic): TopicPolicy => ({
   topic,
   access: { access: 'Public' },
   scope: 'network',
 });
 
-/** Everybody may publish whom they trust. Each node draws its own conclusions from these statements. */
+/** Members publish whom they trust. Each node draws its own conclusions from these statements. */
 export const TRUST_POLICY: TopicPolicy = {
   topic: TRUST_TOPIC,
   access: { access: 'Public' },

@@ -2,7 +2,7 @@
  * Checks each message from a peer, and passes it to the gossip of its topic or to the subscriptions.
  *
  * Three questions are the same for every topic, so they are answered here and not in gossip. Is the topic open? May the
- * peer read it? How many bytes may the answer have (`peers/byte-quotas.ts`)?
+ * peer read it (`access/access.ts`)? How many bytes may the answer have (`peers/byte-quotas.ts`)?
  */
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import type { Effect } from '#contracts/effects.ts';
@@ -20,6 +20,9 @@ import type {
 import type { NodeCount } from '#contracts/node.ts';
 import { isPrivate } from '#contracts/topics.ts';
 import type { Trust } from '#contracts/trust.ts';
+import { isPulledFromAnybody } from '../access/access.ts';
+import type { HeldDigests } from '../access/held-digests.ts';
+import type { ReplacedKeys } from '../access/replaced-keys.ts';
 import type { Holdings } from '../delivery/holdings.ts';
 import type { CountedFields } from '../operator/counters.ts';
 import { deferred, type ByteQuotas } from '../peers/byte-quotas.ts';
@@ -27,19 +30,16 @@ import { councilPartsOf } from './council-parts.ts';
 import { gossipOf, type Gossips } from './gossips.ts';
 import type { TopicPeers } from './topic-peers.ts';
 
-/**
- * Whether a message delivers records or their ids. The other messages ask for records, so only readers of the topic may
- * send them. A digest is a request too, because it is answered with the records that its sender lacks.
- */
-const isDelivery = (
-  message: TopicMessage,
-): message is Exclude<TopicMessage, Digest | PullRequest | Request> =>
-  !['digest', 'request', 'pull-request'].includes(message.type);
+/** Whether a message asks for records. */
+const isRequest = (message: TopicMessage): message is PullRequest | Request =>
+  message.type === 'request' || message.type === 'pull-request';
 
 export interface ReceivingOptions {
   readonly gossips: Gossips;
   readonly topicPeers: Pick<TopicPeers, 'isConnected' | 'receive'>;
   readonly trust: Pick<Trust, 'mayRead' | 'mayPublish' | 'budget'>;
+  readonly heldDigests: Pick<HeldDigests, 'hold' | 'release'>;
+  readonly replacedKeys: Pick<ReplacedKeys, 'serves' | 'answer'>;
   readonly host: Pick<Host, 'monotonic'>;
   readonly send: (peer: Did, message: SubscriptionMessage | PullResponse) => void;
   /** How many bytes each peer may still get. */
@@ -74,6 +74,7 @@ export type Receive = (peer: Did, message: GossipMessage) => void;
 
 export const createReceiving = (options: ReceivingOptions): Receive => {
   const { gossips, topicPeers, trust, host, send, byteQuotas, perform, count, holdings } = options;
+  const { heldDigests, replacedKeys } = options;
 
   /**
    * The message to pass to gossip, with the size of a pull limited to the peer's budget. Undefined if the message is
@@ -88,8 +89,8 @@ export const createReceiving = (options: ReceivingOptions): Receive => {
       send(peer, { type: 'unsubscribe', topics: [topic] });
       return undefined;
     }
-    if (isDelivery(message)) return message;
-    if (!trust.mayRead(topic, peer)) {
+    if (!isRequest(message)) return message;
+    if (!trust.mayRead(topic, peer) && !replacedKeys.serves(topic, peer)) {
       count('request_not_permitted', { peer, detail: topic });
       return undefined;
     }
@@ -99,7 +100,6 @@ export const createReceiving = (options: ReceivingOptions): Receive => {
       options.onHeldUp?.(peer, message);
       return undefined;
     }
-    if (message.type === 'digest') return message;
     const pull = byteQuotas.pull(host.monotonic(), peer);
     if (pull.answer !== 'served') {
       count('pull_deferred', { peer, detail: topic });
@@ -121,9 +121,29 @@ export const createReceiving = (options: ReceivingOptions): Receive => {
     }
   };
 
+  /** Handles a message of a peer that may read its topic. `isPassed` means that gossip has had it already. */
+  const fromReader = (peer: Did, message: TopicMessage, isPassed = false): void => {
+    if (holdings?.take(peer, message)) return;
+    if (message.type === 'digest') options.onDigest(peer, message);
+    if (!isPassed) pass(peer, options.onRecoveryResponse(peer, message));
+    if (message.type === 'digest' || (message.type === 'pull-response' && message.done)) {
+      holdings?.review(peer, message.topic);
+    }
+  };
+
+  /** Takes the records that any peer sends. The digest of a non-reader proves nothing about the members' records. */
+  const fromNonReader = (peer: Did, message: TopicMessage): void => {
+    if (isRequest(message)) return replacedKeys.answer(peer, message);
+    if (message.type === 'digest') heldDigests.hold(peer, message);
+    if (message.type !== 'digest' || isPulledFromAnybody(message.topic)) pass(peer, message);
+  };
+
   return (peer, message) => {
     // A link that is closing may still deliver messages.
     if (!topicPeers.isConnected(peer)) return;
+    for (const digest of heldDigests.release(peer)) {
+      fromReader(peer, digest, isPulledFromAnybody(digest.topic));
+    }
     if (!options.isWithinLimits(peer, message)) return options.onHeldUp?.(peer, message);
     if (options.takeInvitations?.(peer, message)) return;
     switch (message.type) {
@@ -135,12 +155,8 @@ export const createReceiving = (options: ReceivingOptions): Receive => {
         break;
       default: {
         const allowed = permitted(peer, message);
-        if (!allowed || holdings?.take(peer, allowed)) break;
-        if (allowed.type === 'digest') options.onDigest(peer, allowed);
-        pass(peer, options.onRecoveryResponse(peer, allowed));
-        if (allowed.type === 'digest' || (allowed.type === 'pull-response' && allowed.done)) {
-          holdings?.review(peer, allowed.topic);
-        }
+        if (allowed)
+          (trust.mayRead(allowed.topic, peer) ? fromReader : fromNonReader)(peer, allowed);
       }
     }
   };

@@ -5,8 +5,11 @@
  * Each side sends a Subscribe, and repeats it until the other side has acknowledged it, because a link may lose frames.
  * The answer has a status for each topic. A subscription is accepted if the topic is open here, if the peer may read
  * it, and if the peer does not exceed the number of topics for its trust class. This node's Subscribe lists only topics
- * that the peer may read. If a peer asks for a private topic that it may not read, the answer is that the topic is
- * unknown.
+ * whose names the peer may know (`access/access.ts`). If a peer asks for a private topic that it may not read, the
+ * answer is that the topic is unknown.
+ *
+ * The right to read changes when a key is admitted, replaced or frozen. The peer then gets a new answer without asking.
+ * That answer may be lost, so a node also repeats each subscription that was not permitted.
  *
  * A peer may have lacked a topic when this node subscribed, or may have closed it since. A later Subscribe from the
  * peer shows that the topic is open there, so this node subscribes again.
@@ -25,6 +28,7 @@ import {
 import type { SubscriptionView } from '#contracts/replicas.ts';
 import { isPrivate } from '#contracts/topics.ts';
 import type { Trust } from '#contracts/trust.ts';
+import type { Access } from '../access/access.ts';
 
 /** The time until a Subscribe without an answer is repeated. */
 const RETRY_MS = 2_000;
@@ -37,7 +41,7 @@ const AWAY_MAX = 1_024;
 export interface SubscriptionsOptions {
   /** The topics that are open at the moment. This node subscribes to them, and accepts subscriptions to them. */
   readonly topics: () => readonly Topic[];
-  readonly trust: Pick<Trust, 'mayRead' | 'budget'>;
+  readonly trust: Pick<Trust & Access, 'mayRead' | 'subscribesAt' | 'budget'>;
   readonly after: Host['after'];
   readonly send: (peer: Did, message: SubscriptionMessage) => void;
   /** Called when a peer joins a topic, and not again before the peer has left it. */
@@ -46,6 +50,10 @@ export interface SubscriptionsOptions {
   readonly remembered?: { readonly [topic: Topic]: readonly Did[] } | undefined;
   /** Called when a peer leaves a topic, but not at the end of a session. */
   readonly onLeft: (topic: Topic, peer: Did) => void;
+  /** Called after each answer to a peer that it may not read a topic. */
+  readonly onBarred: (topic: Topic, peer: Did) => void;
+  /** Called for each answer of a peer that this node may not read a topic. */
+  readonly onRefused: (topic: Topic, peer: Did) => void;
 }
 
 export interface Subscriptions {
@@ -63,10 +71,12 @@ export interface Subscriptions {
   onTopicClosed(topic: Topic): void;
   /**
    * Checks the peers' right to read again. A peer that may not read a topic any more leaves it, and joins again when it
-   * may. The caller must call this when trust may have changed. Even if the call is late, such a peer gets no records,
-   * because `peers/sending.ts` checks the right too.
+   * may. The caller must call this when trust or membership may have changed. Even if the call is late, such a peer gets
+   * no records, because `peers/sending.ts` checks the right too.
    */
   review(): void;
+  /** Repeats the subscriptions that peers have not permitted. The caller must call this periodically. */
+  repeatRefused(): void;
   /** The subscribers of a topic, including disconnected ones. */
   subscribers(topic: Topic): readonly Did[];
   /** The state of the two subscriptions to a topic between this node and a connected peer, one for each direction. */
@@ -89,8 +99,15 @@ interface PeerState {
   retry: Cancel | undefined;
 }
 
+/** Splits topics into lists that fit into one message each. */
+function* batchesOf(topics: readonly Topic[]): Generator<readonly Topic[]> {
+  for (let start = 0; start < topics.length; start += TOPICS_MAX) {
+    yield topics.slice(start, start + TOPICS_MAX);
+  }
+}
+
 export const createSubscriptions = (options: SubscriptionsOptions): Subscriptions => {
-  const { topics, trust, after, send, onJoined, onLeft } = options;
+  const { topics, trust, after, send, onJoined, onLeft, onBarred, onRefused } = options;
   const peers = new Map<Did, PeerState>();
   /** The subscriptions of disconnected peers. */
   const away = new Map<Did, Set<Topic>>();
@@ -123,18 +140,17 @@ export const createSubscriptions = (options: SubscriptionsOptions): Subscription
     sides.retry?.();
     sides.retry = undefined;
     if (sides.unacknowledged.size === 0) return;
-    const asked = [...sides.unacknowledged];
-    for (let start = 0; start < asked.length; start += TOPICS_MAX) {
-      send(peer, { type: 'subscribe', topics: asked.slice(start, start + TOPICS_MAX) });
+    for (const asked of batchesOf([...sides.unacknowledged])) {
+      send(peer, { type: 'subscribe', topics: asked });
     }
     sides.retry = after(RETRY_MS, () => subscribe(peer, sides));
   };
 
-  /** Subscribes to those of the `wanted` topics that the peer may read. */
+  /** Subscribes to those of the `wanted` topics whose names the peer may know. */
   const want = (peer: Did, sides: PeerState, wanted: readonly Topic[]): void => {
-    const readable = wanted.filter((topic) => trust.mayRead(topic, peer));
-    if (readable.length === 0) return;
-    for (const topic of readable) {
+    const named = wanted.filter((topic) => trust.subscribesAt(topic, peer));
+    if (named.length === 0) return;
+    for (const topic of named) {
       sides.unacknowledged.add(topic);
       sides.requested.add(topic);
     }
@@ -152,6 +168,10 @@ export const createSubscriptions = (options: SubscriptionsOptions): Subscription
   const onSubscribe = (peer: Did, sides: PeerState, asked: readonly Topic[]): void => {
     const { wanted, denied, barred, surplus } = sides;
     const fresh: Topic[] = [];
+    /** The topics that the peer shows to be open there, and had not asked for. */
+    const shown = asked.filter((topic) =>
+      [wanted, barred, surplus].every((set) => !set.has(topic)),
+    );
     const acknowledged = asked.map((topic): SubscribeAck['topics'][number] => {
       const status = statusFor(topic, peer, wanted);
       if (status === 'subscribed' && !wanted.has(topic)) {
@@ -165,17 +185,23 @@ export const createSubscriptions = (options: SubscriptionsOptions): Subscription
     });
     send(peer, { type: 'subscribe-ack', topics: acknowledged });
     for (const topic of fresh) onJoined(topic, peer);
-    const offered = fresh.filter((topic) => denied.delete(topic));
+    for (const { topic, status } of acknowledged) {
+      if (status === 'not_permitted') onBarred(topic, peer);
+    }
+    const offered = shown.filter(
+      (topic) => denied.get(topic) !== 'not_permitted' && denied.delete(topic),
+    );
     want(peer, sides, offered);
   };
 
-  const onSubscribeAck = (
-    { unacknowledged, denied }: PeerState,
-    { topics: answers }: SubscribeAck,
-  ): void => {
+  const onSubscribeAck = (peer: Did, sides: PeerState, { topics: answers }: SubscribeAck): void => {
+    const { unacknowledged, denied, requested } = sides;
     for (const { topic, status } of answers) {
-      if (unacknowledged.delete(topic) && status !== 'subscribed') denied.set(topic, status);
+      const isRefusal = status === 'not_permitted' && requested.has(topic);
+      const isAwaited = unacknowledged.delete(topic) || denied.get(topic) === 'not_permitted';
       if (status === 'subscribed') denied.delete(topic);
+      else if (isAwaited || isRefusal) denied.set(topic, status);
+      if (isRefusal) onRefused(topic, peer);
     }
   };
 
@@ -218,7 +244,7 @@ export const createSubscriptions = (options: SubscriptionsOptions): Subscription
           }
           break;
         case 'subscribe-ack':
-          onSubscribeAck(sides, message);
+          onSubscribeAck(peer, sides, message);
           break;
       }
     },
@@ -237,22 +263,27 @@ export const createSubscriptions = (options: SubscriptionsOptions): Subscription
       const isHere = new Set(topics());
       for (const [peer, sides] of peers) {
         const { wanted, barred, requested } = sides;
-        for (const topic of wanted) {
-          if (trust.mayRead(topic, peer)) continue;
+        const lost = [...wanted].filter((topic) => !trust.mayRead(topic, peer));
+        for (const topic of lost) {
           wanted.delete(topic);
           barred.add(topic);
           onLeft(topic, peer);
         }
-        const again = [...barred].filter((topic) => trust.mayRead(topic, peer));
-        for (const topic of again) barred.delete(topic);
-        for (let start = 0; start < again.length; start += TOPICS_MAX) {
-          onSubscribe(peer, sides, again.slice(start, start + TOPICS_MAX));
-        }
+        const gained = [...barred].filter((topic) => trust.mayRead(topic, peer));
+        for (const topic of gained) barred.delete(topic);
+        const changed = [...lost.filter((topic) => !isPrivate(topic)), ...gained];
+        for (const asked of batchesOf(changed)) onSubscribe(peer, sides, asked);
         want(
           peer,
           sides,
           [...isHere].filter((topic) => !requested.has(topic)),
         );
+      }
+    },
+    repeatRefused() {
+      for (const [peer, { denied }] of peers) {
+        const refused = [...denied.keys()].filter((topic) => denied.get(topic) === 'not_permitted');
+        for (const asked of batchesOf(refused)) send(peer, { type: 'subscribe', topics: asked });
       }
     },
     subscribers(topic) {

@@ -8,13 +8,18 @@ import type { Gossip } from '#contracts/gossip.ts';
 import type { Host } from '#contracts/host.ts';
 import type { Did, Topic } from '#contracts/identifiers.ts';
 import type { SubscriptionMessage } from '#contracts/messages.ts';
-import type { Trust } from '#contracts/trust.ts';
 import { gossipOf, type Gossips } from './gossips.ts';
-import { createSubscriptions, type Subscriptions } from './subscriptions.ts';
+import {
+  createSubscriptions,
+  type Subscriptions,
+  type SubscriptionsOptions,
+} from './subscriptions.ts';
 
-export interface TopicPeersOptions {
+export interface TopicPeersOptions extends Pick<
+  SubscriptionsOptions,
+  'trust' | 'onBarred' | 'onRefused'
+> {
   readonly gossips: Gossips;
-  readonly trust: Pick<Trust, 'mayRead' | 'budget'>;
   readonly host: Pick<Host, 'after' | 'monotonic'>;
   readonly send: (peer: Did, message: SubscriptionMessage) => void;
   /** Performs the effects that a topic's gossip has returned. */
@@ -25,7 +30,7 @@ export interface TopicPeersOptions {
   readonly remembered?: { readonly [topic: Topic]: readonly Did[] } | undefined;
 }
 
-export interface TopicPeers extends Pick<Subscriptions, 'subscription'> {
+export interface TopicPeers extends Pick<Subscriptions, 'subscription' | 'repeatRefused'> {
   /** Starts the gossip of every topic, which sets its timers. */
   start(): void;
   onConnected(peer: Did): void;
@@ -46,7 +51,7 @@ export interface TopicPeers extends Pick<Subscriptions, 'subscription'> {
 }
 
 export const createTopicPeers = (options: TopicPeersOptions): TopicPeers => {
-  const { gossips, trust, host, send, perform, remembered } = options;
+  const { gossips, trust, host, send, perform, remembered, onBarred, onRefused } = options;
   const peers = new Set<Did>();
 
   /** Passes an input to a topic's gossip, and performs the resulting effects. */
@@ -59,6 +64,8 @@ export const createTopicPeers = (options: TopicPeersOptions): TopicPeers => {
     after: host.after,
     send,
     remembered,
+    onBarred,
+    onRefused,
     onJoined: (topic, peer) => run(topic, (gossip, now) => gossip.joined(now, peer)),
     onLeft: (topic, peer) => run(topic, (gossip, now) => gossip.left(now, peer)),
   });
@@ -89,5 +96,6 @@ export const createTopicPeers = (options: TopicPeersOptions): TopicPeers => {
     subscribers: subscriptions.subscribers,
     subscription: subscriptions.subscription,
     review: subscriptions.review,
+    repeatRefused: subscriptions.repeatRefused,
   };
 };

@@ -1,7 +1,7 @@
 /**
  * Assembles the part of the node that manages its topics (sets of records that nodes share), and the peers that take
- * part in each. Some topics are always open. The operator opens others: for everybody, for chosen readers, or for this
- * node only.
+ * part in each. Some topics are always open. The operator opens others: for the members, for everybody, for chosen
+ * readers, or for this node only.
  *
  *   gossips.ts                   the gossip of each open topic
  *   topic-peers.ts               which peers join and leave each topic
@@ -21,6 +21,7 @@ import type { Records } from '#contracts/records.ts';
 import type { CoordinationState, SnapshotStore } from '#contracts/snapshot.ts';
 import type { TopicPolicy } from '#contracts/topics.ts';
 import type { TrustLayer } from '#contracts/trust.ts';
+import type { Access } from '../access/access.ts';
 import type { Author } from '../authoring/author.ts';
 import type { Publish } from '../authoring/publisher.ts';
 import type { SigningGuard } from '../authoring/signing-guard.ts';
@@ -36,9 +37,9 @@ import type { Policies } from './policies.ts';
 import { createNamed, type NamedTopics } from './private/named.ts';
 import { createPrivateTopics, type PrivateTopics } from './private/private-topics.ts';
 import type { PrivateStorage } from './private/storage.ts';
-import { createTopicPeers, type TopicPeers } from './topic-peers.ts';
+import { createTopicPeers, type TopicPeers, type TopicPeersOptions } from './topic-peers.ts';
 
-export interface TopicsOptions {
+export interface TopicsOptions extends Pick<TopicPeersOptions, 'onBarred' | 'onRefused'> {
   readonly self: Did;
   readonly host: Pick<Host, 'after' | 'monotonic' | 'log'>;
   readonly lastSnapshot: CoordinationState | undefined;
@@ -46,7 +47,7 @@ export interface TopicsOptions {
   readonly snapshots: SnapshotStore | undefined;
   readonly records: Pick<Records, 'open'>;
   readonly store: Pick<RecordStore, 'read' | 'ownTip' | 'forget' | 'marks' | 'recall'>;
-  readonly trust: TrustLayer;
+  readonly trust: TrustLayer & Access;
   readonly policies: Policies;
   readonly gossipFor: (policy: TopicPolicy) => Gossip;
   readonly gossips: Map<Topic, Gossip>;
@@ -91,6 +92,8 @@ export const createTopics = (options: TopicsOptions): Topics => {
     trust,
     send: sending.send,
     perform: performRemote,
+    onBarred: options.onBarred,
+    onRefused: options.onRefused,
     onAsked(asked): void {
       if (asked.includes(WAITING_TOPIC)) named.open(WAITING_POLICY, 'everybody');
     },

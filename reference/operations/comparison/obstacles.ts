@@ -8,6 +8,7 @@ import type { Replica, Throttle } from '#contracts/replicas.ts';
 import type { Foreigner } from '#contracts/surroundings.ts';
 import { isLedger } from '#reference/node/topics/policies.ts';
 import { someOf } from '#reference/terminal/printable.ts';
+import { notServedText } from '../joining/not-served.ts';
 import { foreignLine, foreignView } from '../network/link-reports.ts';
 import { membersOf } from '../shared/people.ts';
 import { currencyIn, nameIn, typedName, type Finding } from './findings.ts';
@@ -75,16 +76,33 @@ export const obstacleOfLink = (node: Node, peer: Did, there: string): Finding | 
   return { cause: 'no_link', reason, peer, here: adviceOnLinks(node), there };
 };
 
+/** The obstacle if this node's key is no member's. */
+export const notServed = (node: Node): Finding | undefined => {
+  const reason = notServedText(node);
+  return reason === undefined ? undefined : { cause: 'not_permitted', reason };
+};
+
+const notMember = (node: Node, peer: Did): Finding => {
+  const state = node.membership(peer);
+  const [fact, here] =
+    state === 'unadmitted'
+      ? ['has no admission that this node knows', 'council waiting']
+      : [`is ${state}`, undefined];
+  const reason = `the key of ${nameIn(node, peer)} ${fact}, and only members get records`;
+  return { cause: 'not_permitted', reason, here };
+};
+
 export const obstacleOfTopic = (node: Node, replica: Replica, peer: Did): Finding | undefined => {
   const { mayRead, subscription } = replica.at(peer);
   const { ofPeer, ofSelf } = subscription;
   const [name, topic] = [nameIn(node, peer), replica.name];
+  if (!mayRead && node.membership(peer) !== 'member') return notMember(node, peer);
   if (!mayRead) {
     return { cause: 'not_permitted', reason: `${name} may not read ${topic}`, here: 'topics' };
   }
   if (ofSelf === 'not_permitted') {
     const reason = `${name} has answered that this node may not read ${topic}`;
-    return { cause: 'not_permitted', reason, there: 'topics' };
+    return notServed(node) ?? { cause: 'not_permitted', reason, there: 'compare' };
   }
   if (ofPeer === 'full') {
     const reason = `this node has refused the subscription of ${name} to ${topic}, because the trust class of ${name} allows no more topics`;

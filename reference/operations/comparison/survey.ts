@@ -8,7 +8,7 @@ import type { SignedRecord } from '#contracts/records.ts';
 import type { Replica } from '#contracts/replicas.ts';
 import { differencesOf, silence, type Pair } from './differences.ts';
 import { isInGap, type Finding } from './findings.ts';
-import { linkedPeers, obstacleOfLink, obstaclesOfLinks } from './obstacles.ts';
+import { linkedPeers, notServed, obstacleOfLink, obstaclesOfLinks } from './obstacles.ts';
 import { leftCurrencies, newestInQuarantine, oldestWaiting } from './stuck.ts';
 
 export interface Survey {
@@ -48,14 +48,20 @@ export const peerFindings = (survey: Survey): readonly Finding[] => {
     const there = compareThere(topic === undefined ? undefined : replicas[0], peer);
     const obstacle = obstacleOfLink(node, peer, there);
     if (obstacle) return [obstacle];
-    const differences = replicas
-      .filter((replica) => who !== undefined || replica.at(peer).mayRead)
-      .flatMap((each) => differencesOf(pairIn(survey, each, peer, compareThere(each, peer))));
+    const shared = replicas.filter((replica) => who !== undefined || replica.at(peer).mayRead);
+    // A peer that is no member takes no part in the exchange, so its silence means nothing.
+    if (shared.length === 0 && node.membership(peer) !== 'member') return [];
+    const differences = shared.flatMap((each) =>
+      differencesOf(pairIn(survey, each, peer, compareThere(each, peer))),
+    );
     const isSilent = differences.length === 0 && !answered.includes(peer);
     return isSilent ? [silence(node, peer, there)] : differences;
   });
   const hasGaps = ({ gaps }: Finding): number => Number(gaps !== undefined);
+  // A newcomer may not even know her peers as members.
+  const unserved = topic === undefined && findings.length === 0 ? notServed(node) : undefined;
   return [
+    ...(unserved ? [unserved] : []),
     ...findings.sort((left, right) => hasGaps(right) - hasGaps(left)),
     ...(who ? [] : obstaclesOfLinks(node)),
   ];

@@ -24,6 +24,9 @@ const undecidedTexts = (node: Node, { name }: Currency): readonly string[] =>
       return `You cannot spend a payment from the key of ${nameOf(did, node.network.genesis)}, because ${why}`;
     });
 
+const UNADMITTED =
+  'No admission has reached this node yet, so it gets no payments that others make to you';
+
 /** Advice on how to get credit, for an account that may owe nothing. */
 const wayToCredit = (node: Node, { name }: Currency): string => {
   const { newcomer } = newcomerView(node);
@@ -33,7 +36,7 @@ const wayToCredit = (node: Node, { name }: Currency): string => {
       ? ', unless you are a member already: then "npm run node sync" fetches your admission'
       : '';
   if (newcomer && requestsIn(node).has(node.did)) {
-    return `No admission has reached this node yet. Ask a steward to type "npm run node council propose member ${newcomer.fingerprint}"${unlessMember}`;
+    return `${UNADMITTED}. Ask a steward to type "npm run node council propose member ${newcomer.fingerprint}"${unlessMember}`;
   }
   const isNamed = Object.values(node.network.genesis.names).includes(node.did);
   const wish = node.council.wasLent(node.did, name)
@@ -41,7 +44,8 @@ const wayToCredit = (node: Node, { name }: Currency): string => {
     : isNamed
       ? `grant ${node.did} ${name}`
       : `member ${node.did} name NAME`;
-  return `Ask a steward to type "npm run node council propose ${wish}"${unlessMember}`;
+  const advice = `Ask a steward to type "npm run node council propose ${wish}"${unlessMember}`;
+  return newcomer ? `${UNADMITTED}. ${advice}` : advice;
 };
 
 /** Why the account cannot pay this amount. */

@@ -5,6 +5,7 @@
 import * as z from 'zod';
 import type { Node } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';
+import { notServedText } from '../joining/not-served.ts';
 import { change, method, none, ok } from '../shared/method.ts';
 
 /** The problems of a data directory. `objection` and `loss` are null if there is no such problem. */
@@ -31,6 +32,9 @@ const claim = async (node: Node, { anyway }: { readonly anyway: boolean }) => {
   const isWaiting = isCouncilUnheard && node.address !== undefined;
   if (!loss && !objection && !isWaiting && !councilWait)
     return ok({ claimed: false, ...homeView(node) });
+  const notServed = notServedText(node);
+  // The members may hold records of this key that they do not send, so a claim is not advised.
+  if (!anyway && notServed) return refused('not_permitted', notServed);
   if (!anyway) return refused('claim_risky', councilWait ? `${RISK}. ${COUNCIL_RISK}` : RISK);
   await node.claim();
   return ok({ claimed: true, ...homeView(node) });

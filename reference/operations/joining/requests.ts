@@ -1,11 +1,10 @@
-/** Requests to join (`contracts/joining.ts`): a newcomer's node publishes one, and any node reads them. */
+/** Requests to join (`contracts/joining.ts`): a newcomer's node publishes one, and the members read them. */
 import type { Did } from '#contracts/identifiers.ts';
 import { REQUEST_DAYS, REQUESTS_MAX, WAITING_POLICY, WAITING_TOPIC } from '#contracts/joining.ts';
 import type { Node } from '#contracts/node.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { nameFault, normalName } from '#reference/layers/shared/names/names.ts';
 import { counted } from '#reference/terminal/printable.ts';
-import { membersOf } from '../shared/people.ts';
 import { fingerprintOf } from './fingerprint.ts';
 
 const DAY_MS = 86_400_000;
@@ -38,13 +37,13 @@ export const requestsIn = (node: Node): ReadonlyMap<Did, JoinRequest> => {
   return requests;
 };
 
-/** How many keys have asked, and are no members. */
-export const openRequestCount = (node: Node): number => {
-  const askers = [...requestsIn(node).keys()];
-  if (askers.length === 0) return 0;
-  const members = membersOf(node);
-  return askers.filter((did) => !members.has(did)).length;
-};
+/** Whether this node knows of no admission of a key. A key that is replaced or frozen waits for none. */
+export const isUnadmitted = (node: Node, did: Did): boolean =>
+  node.membership(did) === 'unadmitted';
+
+/** How many keys have asked, and are not admitted. */
+export const openRequestCount = (node: Node): number =>
+  [...requestsIn(node).keys()].filter((did) => isUnadmitted(node, did)).length;
 
 export const TO_LIST = 'To see who waits: npm run node council waiting';
 
@@ -56,7 +55,7 @@ export const requestsText = (count: number): string =>
  * the moment publishes the request when it may sign again.
  */
 export const requestToJoin = async (node: Node, name: string): Promise<void> => {
-  if (membersOf(node).has(node.did)) return;
+  if (!isUnadmitted(node, node.did)) return;
   node.open(WAITING_POLICY, 'everybody');
   if (requestsIn(node).get(node.did)?.name === name) return;
   if ((await node.publish(WAITING_TOPIC, name)).ok) return;
@@ -70,11 +69,6 @@ export const requestToJoin = async (node: Node, name: string): Promise<void> => 
 
 export type Newcomer = { readonly fingerprint: string };
 
-/**
- * The field `newcomer` of the node's status. It is present if the node knows neither that its key was admitted nor that
- * it was elected as a steward.
- */
+/** The field `newcomer` of the node's status. It is present if the node knows of no admission of its key. */
 export const newcomerView = (node: Node): { readonly newcomer?: Newcomer } =>
-  membersOf(node).has(node.did) || node.council.view().isSteward
-    ? {}
-    : { newcomer: { fingerprint: fingerprintOf(node.did) } };
+  isUnadmitted(node, node.did) ? { newcomer: { fingerprint: fingerprintOf(node.did) } } : {};

@@ -1,5 +1,5 @@
 /** Lists the keys that wait for admission to the network, and finds the key that a steward means by a fingerprint. */
-import type { Did } from '#contracts/identifiers.ts';
+import { ledgerTopic, type Did } from '#contracts/identifiers.ts';
 import { REQUESTS_MAX, WAITING_TOPIC } from '#contracts/joining.ts';
 import type { Node } from '#contracts/node.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
@@ -7,9 +7,9 @@ import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { looksOf } from '#reference/layers/shared/names/names.ts';
 import { someOf } from '#reference/terminal/printable.ts';
 import { knownTo } from '../shared/accounts.ts';
-import { membersOf, nameOf } from '../shared/people.ts';
+import { nameOf } from '../shared/people.ts';
 import { fingerprintOf, hasFingerprint, PLACEHOLDER, replaceAdvice } from './fingerprint.ts';
-import { requestsIn } from './requests.ts';
+import { isUnadmitted, requestsIn } from './requests.ts';
 
 /** A reason why a steward should check a waiting key more carefully. */
 export type Flag = 'same_name' | 'name_taken' | 'asked_again';
@@ -21,6 +21,8 @@ export type Waiting = {
   readonly flags: readonly Flag[];
   /** The member whose name looks like the requested one. */
   readonly namesake?: string;
+  /** The key has a balance, which its owner can neither see nor spend until she is admitted. */
+  readonly hasBalance?: true;
 };
 
 export type WaitingList = {
@@ -31,16 +33,23 @@ export type WaitingList = {
   readonly running: boolean;
 };
 
-/**
- * Lists the keys that have asked to join, and then the connected keys that have not, because a node of an earlier
- * version sends no request.
- */
+/** The keys whose balance is not 0 in some currency. */
+const keysWithBalance = (node: Node): ReadonlySet<Did> =>
+  new Set(
+    node.network.genesis.currencies.flatMap(({ name }) =>
+      [...node.balances(ledgerTopic(name))].flatMap(([did, balance]) =>
+        balance === 0n ? [] : did,
+      ),
+    ),
+  );
+
+/** Lists the keys that are not admitted: those that have asked to join, then the connected ones and those with a balance. */
 export const waitingList = (node: Node): WaitingList => {
-  const members = membersOf(node);
   const requests = requestsIn(node);
-  const keys = new Set([...requests.keys(), ...node.peers().map(({ did }) => did)]);
+  const funded = keysWithBalance(node);
+  const keys = new Set([...requests.keys(), ...node.peers().map(({ did }) => did), ...funded]);
   const wishes = [...keys]
-    .filter((did) => !members.has(did))
+    .filter((did) => isUnadmitted(node, did))
     .map((did) => {
       const { name = null, isRepeated = false } = requests.get(did) ?? {};
       return { did, name, isRepeated, looks: name === null ? [] : looksOf(name) };
@@ -64,7 +73,14 @@ export const waitingList = (node: Node): WaitingList => {
       if (owner) flags.push('name_taken');
       if (isRepeated) flags.push('asked_again');
       const namesake = owner && { namesake: nameOf(owner, genesis) };
-      return { did, fingerprint: fingerprintOf(did), name, flags, ...namesake };
+      return {
+        did,
+        fingerprint: fingerprintOf(did),
+        name,
+        flags,
+        ...namesake,
+        ...(funded.has(did) && { hasBalance: true }),
+      };
     }),
     isFull: node.said(WAITING_TOPIC).length >= REQUESTS_MAX,
     isSteward: node.council.view().isSteward,

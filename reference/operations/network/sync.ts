@@ -4,7 +4,10 @@ import { ledgerTopic, type Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';
 import { someOf } from '#reference/terminal/printable.ts';
+import { capital } from '#reference/terminal/words.ts';
+import { keyWarningOf } from '../credit/forks.ts';
 import { keyNewsOf } from '../credit/unmoved.ts';
+import { notServedText } from '../joining/not-served.ts';
 import { commandLines } from '../shared/command-lines.ts';
 import { SYNC_CALL_MS_MAX } from '../shared/limits.ts';
 import { notRunning, ok } from '../shared/method.ts';
@@ -27,7 +30,7 @@ const obstaclesOf = (node: Node): readonly string[] => [
 export const sync = async (node: Node, { timeoutMs }: z.infer<typeof syncParams>) => {
   const refusal = notRunning(node);
   if (refusal) return refusal;
-  const { isComplete, answered, ahead, unconfirmedIn } = await node.sync(timeoutMs);
+  const { isComplete, answered, refusing, ahead, unconfirmedIn } = await node.sync(timeoutMs);
   const namesOf = (dids: readonly Did[]): string[] =>
     dids.map((did) => nameOf(did, node.network.genesis)).sort();
   const unconfirmed = unconfirmedOf(node);
@@ -46,8 +49,37 @@ export const sync = async (node: Node, { timeoutMs }: z.infer<typeof syncParams>
 
   const payments =
     unconfirmed.length > 0 ? unconfirmedText(unconfirmed) : 'you have no payments left to send';
+  const notServed = notServedText(node);
+  if (answered.length === 0 && refusing.length > 0) {
+    const names = someOf(namesOf(refusing));
+    if (notServed === undefined) {
+      // A refusal proves nothing, so the node only reports it.
+      return refused(
+        'sync_incomplete',
+        `the node of ${names} does not serve this key: its admission may not have arrived there, or somebody has frozen the account; ${payments}. Try again, or with another peer`,
+      );
+    }
+    const advice =
+      node.membership(node.did) === 'replaced' ? keyWarningOf(node).keyWarning : undefined;
+    const pushed =
+      unconfirmed.length > 0 &&
+      `This node has sent its own entries to ${names}, but only a member gets a confirmation`;
+    return refused(
+      'sync_incomplete',
+      [notServed, pushed, advice && capital(advice)].filter(Boolean).join('. '),
+    );
+  }
   if (answered.length + ahead.length === 0) {
-    const facts = ['no peer has answered', ...obstaclesOf(node), payments];
+    const strangers = node
+      .peers()
+      .flatMap(({ did }) => (node.membership(did) === 'member' ? [] : did));
+    const facts = [
+      strangers.length > 0
+        ? `no member has answered; linked, but not known as a member: ${someOf(namesOf(strangers))}`
+        : 'no peer has answered',
+      ...obstaclesOf(node),
+      payments,
+    ];
     const dialled = node.dials().map(({ address }) => address);
     const members = namesOf([...node.peerExchange.addresses().keys()]);
     const nodes = [

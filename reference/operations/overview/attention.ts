@@ -12,7 +12,7 @@ import { capital, listed } from '#reference/picture/sentences.ts';
 import { counted } from '#reference/terminal/printable.ts';
 import { replacedAdvice, type ForkedKey, type ForkState } from '../credit/forks.ts';
 import { stateOf } from '../disputes/state.ts';
-import { newcomerView, openRequestCount, requestsIn, requestsText } from '../joining/requests.ts';
+import { newcomerView, openRequestCount, requestsText } from '../joining/requests.ts';
 import { nameOf } from '../shared/people.ts';
 import { clockText } from '../shared/phrases.ts';
 import type { KeyNotices } from './keys.ts';
@@ -194,11 +194,11 @@ const newcomers: Check = (node, { council }) => {
 
 const admission: Check = (node) => {
   const { newcomer } = newcomerView(node);
-  if (!newcomer || !requestsIn(node).has(node.did)) return undefined;
+  if (!newcomer) return undefined;
   const advice =
     node.peers().length > 0
-      ? 'You wait for admission. Read out'
-      : 'No admission has reached this node so far. If you are not a member yet, read out';
+      ? 'You wait for admission, and see no payments until then. Read out'
+      : 'No admission has reached this node, so it gets no payments. If you are not a member yet, read out';
   return { text: `${advice} your fingerprint to a steward: ${newcomer.fingerprint}` };
 };
 

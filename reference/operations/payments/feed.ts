@@ -2,6 +2,7 @@
 import * as z from 'zod';
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
+import { notServedView } from '../joining/not-served.ts';
 import { formatAmount } from '../shared/amounts.ts';
 import { FEED_STEPS_MAX } from '../shared/limits.ts';
 import { currency, currencyOf, ok, person, who } from '../shared/method.ts';
@@ -55,5 +56,6 @@ export const feed = async (
     ...unitOf(found.value),
     ...page.value,
     items,
+    ...notServedView(node),
   });
 };

@@ -4,6 +4,7 @@ import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { frozenKeys } from '../credit/forks.ts';
 import { unmovedIds } from '../credit/unmoved.ts';
+import { notServedView } from '../joining/not-served.ts';
 import { unconfirmedOf } from '../network/unconfirmed.ts';
 import { formatAmount } from '../shared/amounts.ts';
 import { idPrefix, onlyOne } from '../shared/entries.ts';
@@ -154,6 +155,7 @@ export const journal = (
       count === 0 && balance !== null && Number(balance) !== 0 ? [{ ...unit, balance }] : [],
     ),
     isSteward: node.council.view().isSteward,
+    ...notServedView(node),
   });
 };
 

@@ -2,6 +2,7 @@
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { obstaclesIn } from '../credit/shortfalls.ts';
+import { notServedView } from '../joining/not-served.ts';
 import { formatAmount, limitOf } from '../shared/amounts.ts';
 import { change, currencyOf, inCurrency, method, ok, type InCurrency } from '../shared/method.ts';
 import { membersOf, nameOf } from '../shared/people.ts';
@@ -38,6 +39,7 @@ const balancesIn = (node: Node, asked: InCurrency) => {
     idle: [...membersOf(node)].filter((did) => !balances.has(did)).map(rowOf),
     sum: formatAmount(sum, decimals),
     ...obstaclesIn(node, [found.value]),
+    ...notServedView(node),
     others: othersThan(node, asked.currency).map((each) => ({ ...unitOf(each) })),
   });
 };

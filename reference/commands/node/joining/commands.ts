@@ -33,7 +33,7 @@ const invitedLines = ({ file, replaced, addresses, running }: Invited): readonly
   file === null
     ? 'Send the line above to the newcomers. Each types: npm run node join INVITATION name NAME'
     : 'The invitation is in this file. Send it to the newcomers. Each types: npm run node join FILE name NAME',
-  'It holds no key and gives no credit. But anybody who gets it can read the books, with all payments and memos, for good: you cannot take it back.',
+  'It shows the founding members and their limits. It holds no key, and a newcomer reads no payment until a steward admits her.',
   `Their nodes will dial ${addresses.join(' and ')}.`,
   ...(isWebTransport(addresses)
     ? [
@@ -76,13 +76,13 @@ export const invite = subcommand({
 const newcomerLines = ({ did, fingerprint, wishedName }: Joined): readonly string[] =>
   wishedName === null
     ? [
-        'you are not a member yet, unless a steward has admitted you already: others can pay you, and you can pay them only from what you were paid',
+        'you are not a member yet, unless a steward has admitted you already. Only members see payments and balances, also their own',
         `to become a member, send your DID to a steward, who types: ${proposing(did)}`,
         'or let your node ask the stewards: type this "join" again, and add "name NAME"',
         `if you were a member and lost your key, the steward types: npm run node council propose replace NAME by ${did}`,
       ]
     : [
-        `Until you are a member, your running node asks the stewards to admit you as ${wishedName}. Tell one of them your fingerprint: ${fingerprint}`,
+        `Until you are a member, your running node asks the stewards to admit you as ${wishedName}, and gets no payments or balances. Tell one of them your fingerprint: ${fingerprint}`,
         'If you were a member and lost your key, say that too, in person or by phone. The steward types: npm run node council propose replace NAME by FINGERPRINT',
       ];
 

@@ -1,14 +1,14 @@
 /** The lines that `node` commands print about joining: for a newcomer who waits for admission, and for the stewards. */
 import type { Node } from '#contracts/node.ts';
 import { replaceAdvice } from '#reference/operations/joining/fingerprint.ts';
+import { waitingText } from '#reference/operations/joining/not-served.ts';
 import {
   newcomerView,
   openRequestCount,
   requestsText,
   TO_LIST,
-  type Newcomer,
 } from '#reference/operations/joining/requests.ts';
-import type { Flag, WaitingList } from '#reference/operations/joining/waiting.ts';
+import type { Flag, Waiting, WaitingList } from '#reference/operations/joining/waiting.ts';
 import { table } from '#reference/terminal/text.ts';
 
 /**
@@ -16,12 +16,6 @@ import { table } from '#reference/terminal/text.ts';
  */
 const FIRST_PEER_MS = 3_000;
 const CATCHING_UP_MS = 15_000;
-
-/** A node that is not up to date cannot know whether its key was admitted. */
-export const newcomerLine = ({ fingerprint }: Newcomer, isUpToDate: boolean): string =>
-  isUpToDate
-    ? `you are not a member yet, as far as this node knows. Tell a steward your fingerprint: ${fingerprint}`
-    : `no admission has reached this node so far. If you are not a member yet, tell a steward your fingerprint: ${fingerprint}`;
 
 /**
  * Prints advice after the start if the node's owner is not a member. It first syncs with the peers, because a steward
@@ -33,10 +27,8 @@ export const adviseNewcomer = async (node: Node, print: (line: string) => void):
   const sync = (timeoutMs: number) => node.sync(timeoutMs).catch(() => undefined);
   const first = await sync(FIRST_PEER_MS);
   const report = first?.ahead.length ? await sync(CATCHING_UP_MS) : first;
-  if (!report) return;
   const { newcomer } = newcomerView(node);
-  const isUpToDate = report.answered.length > 0 && report.ahead.length === 0;
-  if (newcomer) print(newcomerLine(newcomer, isUpToDate));
+  if (report && newcomer) print(waitingText(newcomer.fingerprint));
 };
 
 export const requestLines = (count: number): readonly string[] =>
@@ -51,6 +43,12 @@ const FLAGS: { readonly [Each in Flag]: string } = {
   name_taken: 'a member has this name',
   asked_again: 'asked more than once',
 };
+
+const remarksOn = ({ flags, hasBalance }: Waiting): string | null =>
+  [
+    ...(hasBalance ? ['has a balance'] : []),
+    ...(flags.length > 0 ? [`WARNING: ${flags.map((flag) => FLAGS[flag]).join('; ')}`] : []),
+  ].join('; ') || null;
 
 const howToAdmit = ({ waiting }: WaitingList): readonly string[] => [
   'Anybody can wish for any name. Ask each person for their fingerprint, then propose one or several:',
@@ -76,13 +74,12 @@ const howToReplace = ({ waiting }: WaitingList): readonly string[] => {
 
 export const waitingLines = (list: WaitingList): readonly string[] => {
   const { waiting, isFull, isSteward, running } = list;
-  const rows = waiting.map(({ fingerprint, name, flags }) => [
-    fingerprint,
-    name ?? '(none)',
-    flags.length > 0 ? `WARNING: ${flags.map((flag) => FLAGS[flag]).join('; ')}` : null,
-  ]);
+  const rows = waiting.map((each) => [each.fingerprint, each.name ?? '(none)', remarksOn(each)]);
   return [
     ...(rows.length > 0 ? table(['fingerprint', 'wished name', ''], rows) : ['nobody waits']),
+    ...(waiting.some(({ hasBalance }) => hasBalance)
+      ? ['A key cannot see or spend its balance until it is admitted.']
+      : []),
     ...(running ? [] : ['New requests arrive only while this node runs: npm run node start']),
     ...(isSteward && rows.length > 0 ? [...howToAdmit(list), ...howToReplace(list)] : []),
     ...(isFull

@@ -5,6 +5,7 @@
 import { ask } from '#reference/daemon/ask.ts';
 import { dataWords, type Home } from '#reference/daemon/home/home.ts';
 import { keyWarningLines, unmovedLines } from '#reference/operations/credit/advice.ts';
+import { waitingText } from '#reference/operations/joining/not-served.ts';
 import type { ResultOf } from '#reference/operations/methods.ts';
 import {
   dialledAt,
@@ -20,7 +21,6 @@ import { unconfirmedLines } from '#reference/operations/network/unconfirmed.ts';
 import { clockText, councilWaitLine, conductText } from '#reference/operations/shared/phrases.ts';
 import { quoted, allPrintable, pairs, printable } from '#reference/terminal/text.ts';
 import { lagLines } from '../comparison/lags.ts';
-import { newcomerLine } from '../joining/lines.ts';
 import { peopleTable } from '../people-table.ts';
 import { choice, question, show, showJson, subcommand } from '../subcommand.ts';
 import { counterLines } from './counters.ts';
@@ -64,7 +64,7 @@ const printStatus = ({
   ...lagLines(lags),
   ...keyWarningLines(keyWarning),
   ...unmovedLines(unmoved),
-  ...(newcomer ? [newcomerLine(newcomer, facts.peers > 0)] : []),
+  ...(newcomer ? [waitingText(newcomer.fingerprint)] : []),
   ...(home.checking ? ['this node is still checking its older records'] : []),
   ...(home.loss ? [home.loss.reason] : []),
   ...(home.objection ? [`this node signs nothing for now: ${home.objection.reason}`] : []),

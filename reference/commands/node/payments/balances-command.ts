@@ -4,6 +4,7 @@ import { obstacleLines } from '#reference/operations/credit/advice.ts';
 import type { ResultOf } from '#reference/operations/methods.ts';
 import { askInEach, withOthers } from '#reference/operations/payments/others.ts';
 import { unitText } from '#reference/operations/shared/units.ts';
+import { printWarning } from '#reference/terminal/print.ts';
 import { quoted } from '#reference/terminal/text.ts';
 import { peopleTable } from '../people-table.ts';
 import { show, subcommand } from '../subcommand.ts';
@@ -19,6 +20,7 @@ const print = ({
   forks,
   shortfalls,
   unmoved,
+  notServed,
   ...unit
 }: Balances): readonly string[] => [
   ...peopleTable(
@@ -27,6 +29,7 @@ const print = ({
   ),
   `sum ${sum} ${unitText(unit)}`,
   ...obstacleLines({ forks, shortfalls, unmoved }),
+  ...(notServed ? [notServed] : []),
   ...others.map(
     (each) => `also ${unitText(each)}: npm run node balances ${quoted(unitText(each))}`,
   ),
@@ -52,6 +55,8 @@ export const balances = subcommand({
     }
     const all = await askInEach(balancesIn, typed);
     if (!all.ok) return show(all, args);
+    const notServed = all.value[0]?.notServed;
+    if (notServed) printWarning(notServed);
     const rows = all.value.flatMap(({ accounts, idle, ...unit }) =>
       [...accounts, ...idle].map(({ name, balance, limit, did }) => [
         name,

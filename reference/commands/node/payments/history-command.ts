@@ -12,6 +12,7 @@ import { brief, noteOf, short, signedAt, withTimes } from '#reference/operations
 import { unitText } from '#reference/operations/shared/units.ts';
 import { counted, quoted, table } from '#reference/terminal/text.ts';
 import { commandsHere } from '#reference/terminal/commands-here.ts';
+import { printWarning } from '#reference/terminal/print.ts';
 import { capital, wholeNumber, type ParsedArgs } from '#reference/terminal/words.ts';
 import { currencyWord, show, subcommand } from '../subcommand.ts';
 import { sheetWords, showSheet, wantsSheet } from './sheet.ts';
@@ -84,6 +85,7 @@ const print = (
     unconfirmed,
     others,
     isSteward,
+    notServed,
     ...unit
   }: Journal,
   args: ParsedArgs,
@@ -113,6 +115,7 @@ const print = (
       ? [`balance${isPeriod ? ' at the end' : ''}: ${balance} ${unitText(unit)}`]
       : []),
     ...unconfirmedLines(unconfirmed),
+    ...(notServed ? [notServed] : []),
     ...(cursor === null ? [] : [`more: ${nextPage(args, cursor)}`]),
     ...others.map(
       (each) =>
@@ -162,6 +165,8 @@ const run = async (home: Home, args: ParsedArgs): Promise<number> => {
     const all = await askInEach(journal, typed);
     if (!all.ok) return show(all, args);
     all.value.forEach(hint);
+    const notServed = all.value[0]?.notServed;
+    if (notServed) printWarning(notServed);
     return showSheet(args, STATEMENT_HEADINGS, all.value.flatMap(statementRows));
   }
   // People see rulings among the entries. JSON has them only with `all` or a period.

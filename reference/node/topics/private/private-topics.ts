@@ -30,7 +30,7 @@ export interface PrivateTopicsOptions {
   readonly host: Pick<Host, 'monotonic' | 'log'>;
   readonly privateStorage: PrivateStorage;
   readonly records: Pick<Records, 'open'>;
-  readonly trust: Pick<TrustLayer, 'classOf' | 'score' | 'trusted'>;
+  readonly trust: Pick<TrustLayer, 'classOf' | 'score' | 'trusted' | 'mayRead'>;
   readonly policies: Policies;
   readonly gossips: Gossips;
   readonly topicPeers: Pick<TopicPeers, 'review' | 'subscribers'>;
@@ -103,7 +103,7 @@ export const createPrivateTopics = (options: PrivateTopicsOptions): PrivateTopic
   const invite = (): void => {
     for (const topic of registry.channels().flatMap(({ name }) => registry.behind(name))) {
       const due = peers().filter(
-        (peer) => topic.readers.has(peer) && inviting.isDue(host.monotonic(), peer, topic),
+        (peer) => trust.mayRead(topic.topic, peer) && inviting.isDue(host.monotonic(), peer, topic),
       );
       const lists = topic.lists.map(({ record }) => asJson(record));
       if (due.length > 0) {
