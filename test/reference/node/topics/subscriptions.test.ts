@@ -22,6 +22,7 @@ const facing = (subscriptionsMax = 10) => {
     topics: () => [HOURS, EUROS, SECRETS],
     trust: {
       mayRead: (topic) => !closed.has(topic),
+      subscribesAt: (topic) => !closed.has(topic),
       budget: () => ({ ...BUDGETS.Known, subscriptionsMax }),
     },
     after: scheduler.after,
@@ -31,6 +32,8 @@ const facing = (subscriptionsMax = 10) => {
     },
     onJoined: (topic, peer) => happened.push(`joined ${topic} ${peer === BEN ? 'ben' : 'cem'}`),
     onLeft: (topic, peer) => happened.push(`left ${topic} ${peer === BEN ? 'ben' : 'cem'}`),
+    onBarred: () => {},
+    onRefused: (topic) => happened.push(`refused ${topic}`),
   });
   const runFor = (milliseconds: number): void => scheduler.runUntil(scheduler.now() + milliseconds);
   /** What is said of each topic that a peer asks for. */
@@ -82,6 +85,22 @@ describe('what we want', () => {
     subscriptions.receive(BEN, { type: 'subscribe-ack', topics });
     runFor(60_000);
     expect(wanted()).toHaveLength(1);
+  });
+
+  it('is repeated where it is not permitted, until the peer accepts it', () => {
+    const { subscriptions, acknowledge, wanted, happened } = facing();
+    subscriptions.onConnected(BEN);
+    acknowledge(BEN, HOURS, EUROS);
+    // The right to read can end while a subscription is in force.
+    const topics = [HOURS, SECRETS].map((topic) => ({ topic, status: 'not_permitted' }) as const);
+    subscriptions.receive(BEN, { type: 'subscribe-ack', topics });
+    expect(happened.filter((each) => each.startsWith('refused'))).toEqual([`refused ${HOURS}`]);
+    subscriptions.repeatRefused();
+    subscriptions.repeatRefused();
+    expect(subscriptions.subscription(BEN, HOURS).ofSelf).toBe('not_permitted');
+    acknowledge(BEN, HOURS);
+    subscriptions.repeatRefused();
+    expect(wanted().slice(1)).toEqual([[HOURS], [HOURS]]);
   });
 
   it('is said to nobody after the session has ended, and again in the next one', () => {

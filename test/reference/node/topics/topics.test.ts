@@ -7,6 +7,7 @@ import type { Did, Topic } from '#contracts/identifiers.ts';
 import type { GossipMessage, PullRequest, TopicMessage } from '#contracts/messages.ts';
 import type { NodeCount } from '#contracts/node.ts';
 import { BUDGETS, type Trust } from '#contracts/trust.ts';
+import { createHeldDigests } from '#reference/node/access/held-digests.ts';
 import { createByteQuotas } from '#reference/node/peers/byte-quotas.ts';
 import {
   createEffectRunner,
@@ -56,7 +57,9 @@ const listeningTo = () => {
   const said: GossipMessage[] = [];
   const world = {
     gossips: new Map([HOURS, SECRETS].map((topic) => [topic, listening(topic, heard, messages)])),
-    trust,
+    trust: { ...trust, subscribesAt: trust.mayRead },
+    onBarred: () => {},
+    onRefused: () => {},
     host: { after: scheduler.after, monotonic: scheduler.now },
     send: (_peer: Did, message: GossipMessage) => said.push(message),
     perform: (topic: Topic, effects: readonly Effect[]) => {
@@ -70,6 +73,8 @@ const listeningTo = () => {
   const received = createReceiving({
     ...world,
     topicPeers: topics,
+    heldDigests: createHeldDigests(trust),
+    replacedKeys: { serves: () => false, answer: () => {} },
     byteQuotas: createByteQuotas(trust),
     count: (event) => counted.push(event),
     isWithinLimits: () => true,
@@ -112,7 +117,7 @@ describe('a message about a topic', () => {
     expect(counted).toEqual(messagesOf('ledger:beans').map(() => 'topic_unknown'));
   });
 
-  it.each(['digest', 'request', 'pull-request'])(
+  it.each(['request', 'pull-request'])(
     'that asks for what the peer may not read is counted and nothing else: %s',
     (asking) => {
       const { topics, heard, counted, said } = listeningTo();
