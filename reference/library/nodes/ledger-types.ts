@@ -92,7 +92,7 @@ export interface SignedPayment extends Unit {
   timestamp: number;
   /** The reason why `timestamp` is not the time of this computer, or null. */
   dated: string | null;
-  /** The number of open links. */
+  /** The number of open links with members. */
   peers: number;
   isRunning: boolean;
   /** A warning if this key has a fork, so that the payee cannot spend the payment. */

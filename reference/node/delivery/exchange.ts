@@ -5,6 +5,7 @@
  * is ahead answers them. Then the node sends a _barrier_: a request (probe) for a random id. A connection keeps
  * messages in order, so the peer's digests arrive before its answer to the barrier.
  */
+import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import type { SyncReport } from '#contracts/delivery.ts';
 import type { Host } from '#contracts/host.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
@@ -107,13 +108,15 @@ export const createExchange = (options: ExchangeOptions): Exchange => {
     return { isComplete, answered, refusing, ahead, unconfirmedIn };
   };
 
-  /** Whether for `LINGER_MS` no peer has sent a first digest, asked for records, or refused this node. */
+  /**
+   * Whether for `LINGER_MS` no peer has sent a first digest, asked for records or refused this node, and no record of
+   * the council has arrived. Such a record may show that a silent peer is a member.
+   */
   const isQuiet = (): boolean => {
-    const all = required();
-    const count = all.reduce(
-      (sum, { requests }) => sum + requests,
-      all.length + peers().filter(refuses).length,
-    );
+    const count =
+      required().reduce((sum, { requests }) => sum + 1 + requests, 0) +
+      peers().filter(refuses).length +
+      gossipOf(gossips, COUNCIL_TOPIC).knowledge.count;
     if (count !== progress.count) progress = { count, atMs: host.monotonic() };
     return host.monotonic() - progress.atMs >= LINGER_MS;
   };

@@ -12,6 +12,7 @@ import { obstaclesIn } from '../credit/shortfalls.ts';
 import { waitingList } from '../joining/waiting.ts';
 import { idPrefix, onlyOne } from '../shared/entries.ts';
 import { change, method, none, notRunning, ok, type MethodAnswer } from '../shared/method.ts';
+import { linkedMembers } from '../shared/people.ts';
 import { addCurrency } from './currencies.ts';
 import { decisionOf, wish } from './decisions.ts';
 import { gist, withNamesIn } from './gist.ts';
@@ -58,7 +59,7 @@ const propose = async (node: Node, asked: z.infer<typeof wish>) => {
     gist: words,
     voted: voted?.ok ?? false,
     refused: voted && !voted.ok ? `${voted.status}: ${voted.reason}` : null,
-    peers: node.peers().length,
+    peers: linkedMembers(node).length,
     limits,
     notes: [
       ...(byHand ? callToVote(node, proposed.value) : []),
@@ -116,7 +117,13 @@ const vote = async (node: Node, asked: z.infer<typeof voteWish>) => {
   const voted = await node.council.vote(id);
   if (!voted.ok) return voted;
   const notes = [...outcomeOf(node, id), ...ownEqualTo(node, id)];
-  return ok({ id: voted.value, proposal: id, gist: words, peers: node.peers().length, notes });
+  return ok({
+    id: voted.value,
+    proposal: id,
+    gist: words,
+    peers: linkedMembers(node).length,
+    notes,
+  });
 };
 
 const withdraw = async (node: Node, asked: { readonly id: string }) => {
@@ -129,7 +136,7 @@ const withdraw = async (node: Node, asked: { readonly id: string }) => {
     id: signed.value,
     proposal: id,
     gist: gist(node, body.decision),
-    peers: node.peers().length,
+    peers: linkedMembers(node).length,
     notes: afterWithdrawal(node, body.decision),
   });
 };

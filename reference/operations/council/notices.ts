@@ -23,7 +23,7 @@ import { fingerprintOf } from '../joining/fingerprint.ts';
 import { requestsIn } from '../joining/requests.ts';
 import { paymentPhrases } from '../payments/in-words.ts';
 import { formatAmount } from '../shared/amounts.ts';
-import { nameOf } from '../shared/people.ts';
+import { linkedMembers, nameOf } from '../shared/people.ts';
 import { amountsOf, notFollowed } from '../shared/units.ts';
 import { callToVote } from './votes.ts';
 
@@ -150,7 +150,7 @@ export const announce = async (node: Node, statement: Statement) => {
     gist: factGist(node, fact),
     voted: true,
     refused: null,
-    peers: node.peers().length,
+    peers: linkedMembers(node).length,
     notes: callToVote(node, id),
   });
 };

@@ -11,7 +11,7 @@ import { explainKey } from '../credit/refusals.ts';
 import { formatAmount } from '../shared/amounts.ts';
 import { entryOf, idPrefix } from '../shared/entries.ts';
 import { change, currencyOf, currency, memo, method, none, ok } from '../shared/method.ts';
-import { nameOf } from '../shared/people.ts';
+import { linkedMembers, nameOf } from '../shared/people.ts';
 import { notFollowed, unitOf } from '../shared/units.ts';
 import { giving, previewRefund, refund } from './refund.ts';
 import { effectOf, stateOf } from './state.ts';
@@ -33,7 +33,7 @@ const file = async (node: Node, asked: z.infer<typeof objection>) => {
     : [first.value.topic, asked.entry as RecordId];
   const filed = await node.dispute(...about, asked.reason);
   return filed.ok
-    ? ok({ id: filed.value, entry: about[1], peers: node.peers().length })
+    ? ok({ id: filed.value, entry: about[1], peers: linkedMembers(node).length })
     : explainKey(node, about[0], filed);
 };
 
@@ -97,7 +97,7 @@ const freeze = async (node: Node) => {
   await node.freeze();
   return ok({
     frozen: node.did,
-    peers: node.peers().length,
+    peers: linkedMembers(node).length,
     isRunning: node.address !== undefined,
     /** Currencies in which the account goes on, because this node does not follow them. */
     notIn: notFollowed(node),

@@ -16,7 +16,7 @@ import { formatAmount } from '../shared/amounts.ts';
 import { idPrefix, refundableOf } from '../shared/entries.ts';
 import { dateOf } from '../shared/entry-date.ts';
 import { memo, ok } from '../shared/method.ts';
-import { nameOf } from '../shared/people.ts';
+import { linkedMembers, nameOf } from '../shared/people.ts';
 import { short } from '../shared/phrases.ts';
 import { unitOf, unitText } from '../shared/units.ts';
 
@@ -152,7 +152,7 @@ export const refund = async (node: Node, asked: z.infer<typeof giving>) => {
     to: nameOf(record.author, node.network.genesis),
     amount: formatAmount(draft.amount, currency.decimals),
     ...unitOf(currency),
-    peers: node.peers().length,
+    peers: linkedMembers(node).length,
     isRunning: node.address !== undefined,
     ...dateOf(node, paid.value),
     ...keyWarningOf(node, record.topic),

@@ -5,13 +5,12 @@ import type { Node } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';
 import { someOf } from '#reference/terminal/printable.ts';
 import { capital } from '#reference/terminal/words.ts';
-import { keyWarningOf } from '../credit/forks.ts';
 import { keyNewsOf } from '../credit/unmoved.ts';
 import { notServedText } from '../joining/not-served.ts';
 import { commandLines } from '../shared/command-lines.ts';
 import { SYNC_CALL_MS_MAX } from '../shared/limits.ts';
 import { notRunning, ok } from '../shared/method.ts';
-import { nameOf } from '../shared/people.ts';
+import { linkedMembers, nameOf } from '../shared/people.ts';
 import { foreignLines, foreignView, noLinkLine, reasonText } from './link-reports.ts';
 import { unconfirmedOf, unconfirmedText } from './unconfirmed.ts';
 
@@ -26,6 +25,22 @@ const obstaclesOf = (node: Node): readonly string[] => [
       reason === undefined || foreigner ? [] : noLinkLine(address, reasonText(reason)),
     ),
 ];
+
+/** What it means that these peers refuse this node. A refusal proves nothing, so only its own records decide. */
+const refusalText = (node: Node, names: string): string => {
+  const notServed = notServedText(node);
+  if (notServed === undefined) {
+    return `the node of ${names} does not serve this key. It may not know of your admission, or somebody has frozen your account. Try again, or with another peer`;
+  }
+  const { keyWarning } = keyNewsOf(node);
+  return [
+    notServed,
+    ...(unconfirmedOf(node).length > 0
+      ? [`This node has sent its own entries to ${names}, but only a member gets a confirmation`]
+      : []),
+    ...(keyWarning ? [capital(keyWarning)] : []),
+  ].join('. ');
+};
 
 export const sync = async (node: Node, { timeoutMs }: z.infer<typeof syncParams>) => {
   const refusal = notRunning(node);
@@ -49,30 +64,12 @@ export const sync = async (node: Node, { timeoutMs }: z.infer<typeof syncParams>
 
   const payments =
     unconfirmed.length > 0 ? unconfirmedText(unconfirmed) : 'you have no payments left to send';
-  const notServed = notServedText(node);
   if (answered.length === 0 && refusing.length > 0) {
-    const names = someOf(namesOf(refusing));
-    if (notServed === undefined) {
-      // A refusal proves nothing, so the node only reports it.
-      return refused(
-        'sync_incomplete',
-        `the node of ${names} does not serve this key: its admission may not have arrived there, or somebody has frozen the account; ${payments}. Try again, or with another peer`,
-      );
-    }
-    const advice =
-      node.membership(node.did) === 'replaced' ? keyWarningOf(node).keyWarning : undefined;
-    const pushed =
-      unconfirmed.length > 0 &&
-      `This node has sent its own entries to ${names}, but only a member gets a confirmation`;
-    return refused(
-      'sync_incomplete',
-      [notServed, pushed, advice && capital(advice)].filter(Boolean).join('. '),
-    );
+    return refused('sync_incomplete', refusalText(node, someOf(namesOf(refusing))));
   }
   if (answered.length + ahead.length === 0) {
-    const strangers = node
-      .peers()
-      .flatMap(({ did }) => (node.membership(did) === 'member' ? [] : did));
+    const linked = linkedMembers(node);
+    const strangers = node.peers().flatMap(({ did }) => (linked.includes(did) ? [] : did));
     const facts = [
       strangers.length > 0
         ? `no member has answered; linked, but not known as a member: ${someOf(namesOf(strangers))}`

@@ -13,7 +13,7 @@ import { formatAmount, parseAmount } from '../shared/amounts.ts';
 import { idPrefix, refundableOf } from '../shared/entries.ts';
 import { dateOf } from '../shared/entry-date.ts';
 import { currency, currencyOf, memo, ok, person } from '../shared/method.ts';
-import { nameOf } from '../shared/people.ts';
+import { linkedMembers, nameOf } from '../shared/people.ts';
 import { short } from '../shared/phrases.ts';
 import { unitOf } from '../shared/units.ts';
 import { earlierPayments, equalEntries, transfersOf, type Earlier } from './earlier.ts';
@@ -108,7 +108,7 @@ export const pay = async (node: Node, asked: Asked) => {
     to: payee,
     amount: formatAmount(draft.amount, currency.decimals),
     ...unitOf(currency),
-    peers: node.peers().length,
+    peers: linkedMembers(node).length,
     isRunning: node.address !== undefined,
     ...dated,
     ...(note !== undefined && { note }),

@@ -51,3 +51,7 @@ export const membersOf = (node: Node): ReadonlySet<Did> => {
     ...[...genesis.grants, ...granted].map(({ account }) => account),
   ]);
 };
+
+/** The linked peers that get this node's records. */
+export const linkedMembers = (node: Node): readonly Did[] =>
+  node.peers().flatMap(({ did }) => (node.membership(did) === 'member' ? did : []));

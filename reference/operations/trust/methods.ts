@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { ATTESTATION_DAYS_DEFAULT, type Node, type TrustView } from '#contracts/node.ts';
 import type { Conduct, Statement } from '#contracts/trust.ts';
 import { change, method, notRunning, ok, person, who } from '../shared/method.ts';
-import { nameOf } from '../shared/people.ts';
+import { linkedMembers, nameOf } from '../shared/people.ts';
 
 /** One list has at most this many rows. */
 export const TRUSTED_ROWS_MAX = 1_000;
@@ -61,7 +61,7 @@ const attest = async (node: Node, asked: z.infer<typeof statement>) => {
   if (!found.ok) return found;
   const attested = await node.attest(found.value, asked.score, asked.days);
   if (!attested.ok) return attested;
-  const peers = node.peers().length;
+  const peers = linkedMembers(node).length;
   return ok({ id: attested.value, peers, ...trustView(node, node.trust(found.value)) });
 };
 

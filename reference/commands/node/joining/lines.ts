@@ -26,7 +26,8 @@ export const adviseNewcomer = async (node: Node, print: (line: string) => void):
   // A wait is rejected only if the node has ended.
   const sync = (timeoutMs: number) => node.sync(timeoutMs).catch(() => undefined);
   const first = await sync(FIRST_PEER_MS);
-  const report = first?.ahead.length ? await sync(CATCHING_UP_MS) : first;
+  const isCatchingUp = first?.refusing.length === 0 && node.peers().length > 0;
+  const report = isCatchingUp ? await sync(CATCHING_UP_MS) : first;
   const { newcomer } = newcomerView(node);
   if (report && newcomer) print(waitingText(newcomer.fingerprint));
 };

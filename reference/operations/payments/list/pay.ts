@@ -12,6 +12,7 @@ import { explainKey } from '../../credit/refusals.ts';
 import { parseAmount } from '../../shared/amounts.ts';
 import { BATCH_PAYMENTS_MAX } from '../../shared/limits.ts';
 import { currencyOf, ok } from '../../shared/method.ts';
+import { linkedMembers } from '../../shared/people.ts';
 import { payment } from '../pay.ts';
 import { createFindPayee, type FindPayee } from '../payee.ts';
 import { TAG_PATTERN } from './match.ts';
@@ -96,7 +97,7 @@ export const payBatch = async (node: Node, { payments, signed }: z.infer<typeof 
   return ok({
     ids,
     refusal: refusal ? { status: refusal.status, reason: refusal.reason } : null,
-    peers: node.peers().length,
+    peers: linkedMembers(node).length,
     isRunning: node.address !== undefined,
   });
 };
