@@ -155,8 +155,9 @@ export const createReceiving = (options: ReceivingOptions): Receive => {
         break;
       default: {
         const allowed = permitted(peer, message);
-        if (allowed)
-          (trust.mayRead(allowed.topic, peer) ? fromReader : fromNonReader)(peer, allowed);
+        if (!allowed) break;
+        if (trust.mayRead(allowed.topic, peer)) fromReader(peer, allowed);
+        else fromNonReader(peer, allowed);
       }
     }
   };

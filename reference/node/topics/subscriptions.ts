@@ -71,8 +71,8 @@ export interface Subscriptions {
   onTopicClosed(topic: Topic): void;
   /**
    * Checks the peers' right to read again. A peer that may not read a topic any more leaves it, and joins again when it
-   * may. The caller must call this when trust or membership may have changed. Even if the call is late, such a peer gets
-   * no records, because `peers/sending.ts` checks the right too.
+   * may. The caller must call this when trust or membership may have changed. Even if the call is late, such a peer
+   * gets no records, because `peers/sending.ts` checks the right too.
    */
   review(): void;
   /** Repeats the subscriptions that peers have not permitted. The caller must call this periodically. */

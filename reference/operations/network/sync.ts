@@ -64,11 +64,14 @@ export const sync = async (node: Node, { timeoutMs }: z.infer<typeof syncParams>
 
   const payments =
     unconfirmed.length > 0 ? unconfirmedText(unconfirmed) : 'you have no payments left to send';
-  if (answered.length === 0 && refusing.length > 0) {
-    return refused('sync_incomplete', refusalText(node, someOf(namesOf(refusing))));
+  const linked = linkedMembers(node);
+  // A newcomer's node refuses every member who is no founder, and that says nothing about this node.
+  const isMember = node.membership(node.did) === 'member';
+  const refusers = refusing.filter((did) => !isMember || linked.includes(did));
+  if (answered.length === 0 && refusers.length > 0) {
+    return refused('sync_incomplete', refusalText(node, someOf(namesOf(refusers))));
   }
   if (answered.length + ahead.length === 0) {
-    const linked = linkedMembers(node);
     const strangers = node.peers().flatMap(({ did }) => (linked.includes(did) ? [] : did));
     const facts = [
       strangers.length > 0

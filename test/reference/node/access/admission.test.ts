@@ -85,12 +85,15 @@ describe('a founder who has missed an admission', () => {
     await link(BEN, PIA, 10_000);
     expect(at(BEN).council.view()).toMatchObject({ accepted: 4, hindrance: undefined });
   });
+});
 
+describe('a member', () => {
   it('is not up to date with a peer that is no member', async () => {
-    const { start, link, ask } = await grownLane('only a newcomer');
-    await start(BEN, PIA);
-    await link(BEN, PIA);
-    expect(await ask(BEN, 'network.sync', SYNC)).toMatchObject({
+    const { cluster, start, link, ask } = await grownLane('only a newcomer');
+    cluster.crash(ANN);
+    await start(PIA);
+    await link(OTTO, PIA);
+    expect(await ask(OTTO, 'network.sync', SYNC)).toMatchObject({
       status: 'no_peer_answered',
       reason: expect.stringContaining('not known as a member'),
     });
