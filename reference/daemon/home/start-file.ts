@@ -24,7 +24,7 @@ const KIND = 'murmuration/start/1';
 const hostAndPort = z.string().refine((text) => parseAddress(text) !== undefined);
 const schema = z.object({
   kind: z.literal(KIND),
-  /** Where the node listened last, or where an invitation promises that it will. */
+  /** Where the node listened last, or where an invitation promises that it will. The next start listens there too. */
   listening: hostAndPort.nullable(),
   /** The addresses to dial, the oldest first. */
   peers: z.array(hostAndPort).max(ADDRESSES_MAX),
@@ -33,6 +33,8 @@ const schema = z.object({
   host: z.string().max(64).optional(),
   /** Whether the node takes part in peer exchange. Absent until a start has told its owner about that. */
   isShared: z.boolean().optional(),
+  /** Whether the owner has turned mDNS off. */
+  isAlone: z.boolean().optional(),
 });
 
 export type StartFile = Readonly<z.infer<typeof schema>>;
@@ -65,7 +67,7 @@ export const readStartFile = async (home: Home): Promise<StartFile> => {
       () => '',
     );
     printWarning(
-      `${path} cannot be read, so this node has forgotten its port and whom to dial.${moved} Use "join" or "dial" again`,
+      `${path} cannot be read, so this node has forgotten whom to dial, and the words "port", "host" and "alone".${moved} Use "join" or "dial" again`,
     );
     return EMPTY;
   }

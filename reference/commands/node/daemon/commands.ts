@@ -25,7 +25,7 @@ import { joiningLines } from '../network/link-advice.ts';
 import { warnIfNoPeers } from '../network/no-peers-warning.ts';
 import { createPrinter } from '../serving/printing.ts';
 import { show, subcommand, type Subcommand } from '../subcommand.ts';
-import { linkWords } from './link-words.ts';
+import { linkWords, rememberedLines, type Reach } from './link-words.ts';
 import { sharingLines, sharingWords, type Sharing } from './sharing.ts';
 
 const startWords: OptionSpec = {
@@ -65,6 +65,7 @@ const startedView = (
   { node, address, control, multicastUnavailable }: Daemon,
   hosts: readonly string[],
   args: ParsedArgs,
+  { isAlone }: Reach,
 ) => ({
   did: node.did,
   network: node.network.genesis.name,
@@ -72,9 +73,7 @@ const startedView = (
   addresses: reachableAt(address, hosts),
   transport: args.values.get('transport') ?? 'quic',
   control: control?.address ?? null,
-  multicast: args.values.has('alone')
-    ? 'not wanted'
-    : (node.search?.reason ?? multicastUnavailable ?? null),
+  multicast: isAlone ? 'not wanted' : (node.search?.reason ?? multicastUnavailable ?? null),
   ...(node.layerReport && { layers: node.layerReport() }),
 });
 
@@ -89,11 +88,13 @@ const printStarted = (
   { did, network, address, addresses, transport, control, layers }: ReturnType<typeof startedView>,
   search: Search,
   sharing: Sharing,
+  reach: Reach,
   node: Node,
 ): readonly string[] => [
   `${did} runs in ${network}`,
   ...(layers ? [`your layers: ${layers.yours.join(', ')}`] : []),
   `listening at ${addresses.join(' and ')} (${transport}), control server at ${control ?? ''}`,
+  ...rememberedLines(reach),
   ...sharingLines(sharing),
   searchLine(search),
   ...(node.dials().length > 0
@@ -175,7 +176,7 @@ export const runNode = async (home: Home, args: ParsedArgs, own?: OwnNode): Prom
   const { values } = args;
   // These modules are loaded late: every subcommand loads this file, and a call to a running node needs none of them.
   const { rememberedLinks } = await import('./remembered-links.ts');
-  const { sharing, ...links } = rememberedLinks(home, args, 'start');
+  const { sharing, reach, ...links } = await rememberedLinks(home, args, 'start');
   const { readSettings, settingsSchema } = await import('#reference/config.ts');
   const isSetting = ([word]: readonly [string, string]) =>
     Object.hasOwn(settingsSchema.shape, word);
@@ -203,12 +204,12 @@ export const runNode = async (home: Home, args: ParsedArgs, own?: OwnNode): Prom
       // The daemon drops its reference to the node while it closes, but the node still reports events then.
       const { node } = daemon;
       own?.onRunning();
-      if (values.has('alone')) {
+      if (reach.isAlone) {
         node.searching({ places: [], reason: 'this node was started with "alone"' });
       }
       const { search = { places: [], reason: daemon.multicastUnavailable } } = node;
-      show(accepted(startedView(daemon, hosts, args)), args, (started) =>
-        printStarted(started, search, sharing(), node),
+      show(accepted(startedView(daemon, hosts, args, reach)), args, (started) =>
+        printStarted(started, search, sharing(), reach, node),
       );
       // JSON in a pipe goes to a program that has started the node and will end it, so only output to a file gets the
       // warning.

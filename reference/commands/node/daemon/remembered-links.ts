@@ -1,6 +1,6 @@
 /**
- * Connects the node of `node start` and `node sync` to the network, with the typed options and with the port and peers
- * that `start.json` remembers.
+ * Connects the node of `node start` and `node sync` to the network, with the typed options and with the address, the
+ * peers and the choices that `start.json` remembers.
  */
 import { Fault, messageOf } from '#contracts/faults.ts';
 import type { Node } from '#contracts/node.ts';
@@ -20,7 +20,7 @@ import { mainHostOf, ownAddressesOf, ownHosts } from '#reference/operations/netw
 import { printWarning } from '#reference/terminal/print.ts';
 import { printable, quoted } from '#reference/terminal/text.ts';
 import type { ParsedArgs } from '#reference/terminal/words.ts';
-import { linkOptionsOf, peersOf } from './link-words.ts';
+import { linkOptionsOf, peersOf, reachOf, rememberedLines, type Reach } from './link-words.ts';
 import { sharingOf, type Sharing } from './sharing.ts';
 
 const AFTER_MOVE =
@@ -81,18 +81,21 @@ export interface RememberedLinks
   extends ReturnType<typeof linkOptionsOf>, Pick<DaemonOptions, 'addressBook' | 'connect'> {
   /** The setting of peer exchange. It is known when `connect` has run. */
   readonly sharing: () => Sharing;
+  readonly reach: Reach;
 }
 
 /**
  * The daemon's network options, which read and update `start.json`. Throws Fault `usage`. A `sync` is over in a moment,
- * so its own address does not replace the one that peers know.
+ * so its own address does not replace the one that peers know, and its `alone` or `mdns` is not remembered either.
  */
-export const rememberedLinks = (
+export const rememberedLinks = async (
   home: Home,
   args: ParsedArgs,
   command: 'start' | 'sync',
-): RememberedLinks => {
-  const typed = linkOptionsOf(args);
+): Promise<RememberedLinks> => {
+  // If the file is unreadable, `connect` fails before the node listens. A fault of the key or the store comes first.
+  const reach = reachOf(args, await readStartFile(home).catch(() => undefined));
+  const typed = linkOptionsOf(args, reach);
   const typedPeers = peersOf(args);
   let sharing = sharingOf(args, undefined);
 
@@ -101,9 +104,15 @@ export const rememberedLinks = (
     const { listening, peers, wishedName } = before;
     sharing = sharingOf(args, before.isShared);
     const keepsPort = listening !== null && !args.values.has('port') && parseAddress(typed.listen);
-    const address = await (keepsPort
-      ? listenAt(node, typed.listen, portOf(listening))
-      : node.start(typed.listen, []));
+    const address = await (
+      keepsPort ? listenAt(node, typed.listen, portOf(listening)) : node.start(typed.listen, [])
+    ).catch((error: unknown) => {
+      // The computer may have lost the remembered address. Only the owner may choose a wider one.
+      if (error instanceof Fault && error.code === 'settings_invalid') {
+        error.message = [error.message, ...rememberedLines(reach)].join(' ');
+      }
+      throw error;
+    });
 
     const host = await mainHostOf(address);
     if (command === 'start' && listening !== null) {
@@ -120,9 +129,12 @@ export const rememberedLinks = (
         listening: address,
         host: host ?? file.host,
         isShared: sharing.toRemember,
+        isAlone: reach.isAlone || undefined,
       }),
     })).catch((error: unknown) => {
-      printWarning(`this node cannot remember its port and its peers: ${messageOf(error)}`);
+      printWarning(
+        `this node cannot remember its peers, or the words "port", "host" and "alone": ${messageOf(error)}`,
+      );
     });
 
     if (!sharing.isShared) node.peerExchange.withdraw();
@@ -139,5 +151,5 @@ export const rememberedLinks = (
     return address;
   };
 
-  return { ...typed, addressBook: addressBookOf(home), connect, sharing: () => sharing };
+  return { ...typed, addressBook: addressBookOf(home), connect, sharing: () => sharing, reach };
 };

@@ -16,7 +16,7 @@ import { printWarning } from '#reference/terminal/print.ts';
 import { wholeNumber, type ParsedArgs } from '#reference/terminal/words.ts';
 import { noteLoss } from '../noted-loss.ts';
 import { show, subcommand } from '../subcommand.ts';
-import { linkWords, peersOf } from './link-words.ts';
+import { linkWords, peersOf, rememberedLines } from './link-words.ts';
 
 const TIMEOUT_SECONDS_DEFAULT = 15;
 const TIMEOUT_SECONDS_MAX = 3_600;
@@ -58,7 +58,7 @@ const inOwnNode = async (
   timeoutMs: number,
 ): Promise<Answer | undefined> => {
   const { rememberedLinks } = await import('./remembered-links.ts');
-  const links = rememberedLinks(home, args, 'sync');
+  const { reach, ...links } = await rememberedLinks(home, args, 'sync');
   const { readSettings } = await import('#reference/config.ts');
   const { referenceLayers } = await import('#reference/layers/layers.ts');
   const { runMethod } = await import('#reference/operations/methods.ts');
@@ -72,10 +72,14 @@ const inOwnNode = async (
       void answer.then(stop, stop);
     },
   );
-  return answer?.catch((error: unknown) => {
+  const result = await answer?.catch((error: unknown) => {
     if (error instanceof Fault && error.code === 'node_not_running') return undefined;
     throw error;
   });
+  if (result?.ok === false && result.status === 'no_peer_answered' && !args.values.has('json')) {
+    for (const line of rememberedLines(reach)) printWarning(line);
+  }
+  return result;
 };
 
 export const sync = subcommand({

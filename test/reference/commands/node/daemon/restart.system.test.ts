@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
+import { reachOf } from '#reference/commands/node/daemon/link-words.ts';
 import type { Home } from '#reference/daemon/home/home.ts';
 import { ADDRESSES_MAX, withAddresses } from '#reference/daemon/home/start-file.ts';
 import { startNode } from '#reference/library/node.ts';
@@ -77,6 +78,39 @@ it('a remembered port that is taken is replaced, and a typed one is refused', as
   });
   expect(JSON.parse(readFileSync(fileOf(alice), 'utf8')).listening).toBe(node.address);
   expect(await type(alice, 'stop')).toEqual(refusal(1, 'node_not_running', /nothing to stop/));
+});
+
+it.each([
+  [{}, undefined, '0.0.0.0', false, []],
+  [{}, { listening: '0.0.0.0:7001', host: '10.0.0.5' }, '0.0.0.0', false, []],
+  [{}, { listening: '[::1]:7001', isAlone: true }, '::1', true, ['host ::1', 'alone']],
+  [{ host: '0.0.0.0' }, { listening: '10.0.0.5:7001', isAlone: true }, '0.0.0.0', true, ['alone']],
+  [
+    { mdns: '' },
+    { listening: '10.0.0.5:7001', isAlone: true },
+    '10.0.0.5',
+    false,
+    ['host 10.0.0.5'],
+  ],
+  [{ interface: '10.0.0.5' }, { listening: null, isAlone: true }, '0.0.0.0', false, []],
+])('the words %j after a start with %j', (typed, last, host, isAlone, remembered) => {
+  expect(reachOf({ values: new Map(Object.entries(typed)), rest: [] }, last)).toMatchObject({
+    host,
+    isAlone,
+    remembered: remembered.map((words) => ({ words })),
+  });
+});
+
+it('"alone" and "host" hold for the next start, and for an invitation', async () => {
+  const [alice] = await twoHomes();
+  const first = await up(alice);
+  await type(alice, 'stop');
+  await first.ended;
+  expect(resultOf(await type(alice, 'invite json'))).toMatchObject({ addresses: [first.address] });
+  const again = start(['node', 'start', 'data', alice.directory]);
+  const [said] = await again.said(/listening at[^]*Ctrl-C/);
+  expect(said).toContain(`listening at ${first.address} `);
+  expect(said).toMatch(/remembers "host 127.0.0.1"[^]*remembers "alone"[^]*no mDNS/);
 });
 
 it('a backup has port and peers, and the release can restore it', async () => {
