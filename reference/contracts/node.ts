@@ -287,20 +287,30 @@ export interface Node extends NodeCurrencies, NodeDelivery, NodeReplicas {
    * Opens a topic, which starts without records. If the node saves snapshots, the topic stays open after a restart.
    *
    * - If the policy is restricted, this node becomes the opener of a private topic.
-   * - If the policy is public and an invitation has that name, the node accepts the invitation.
+   * - If the policy is for all members and an invitation has that name, the node accepts the invitation.
    *
-   * `whose` selects the invitation of one opener. With `'everybody'`, the node opens the public topic and accepts no
-   * invitation.
+   * `whose` selects the invitation of one opener, and then no other topic is opened. With `'everybody'` or `isPublic`,
+   * the node accepts no invitation. If the topic is open already and differs in `isPublic`, it then gets this policy
+   * and keeps its records. Only `isPublic` lets keys that are no members read: `'everybody'` does not.
    */
   open(policy: TopicPolicy, whose?: Did | 'everybody'): Outcome<void, TopicOpenStatus>;
   /** Closes a topic. Returns false if the topic is not open, or is reserved, such as a ledger or the trust topic. */
   close(topic: Topic): boolean;
+  /**
+   * Makes `publish` refuse a topic that is open for all members or the public as `topic_undecided`, until `open`
+   * succeeds or it is closed. The caller must call it if the operator could not open a private topic of that name,
+   * because the next note may be meant for that one. It lasts over a restart, and has no effect on any other topic.
+   */
+  withhold(topic: Topic): void;
   /** The private topics that other nodes opened for this node, and that this node has not opened. */
   invitations(): readonly Invitation[];
   /** The name that people use for the `topic` of a record. The two differ for a private topic. */
   topicName(topic: Topic): Topic;
   /** Publishes a note in an open topic. Resolves when its sequence is durably reserved. Rejects as `pay` does. */
-  publish(topic: Topic, text: string): Promise<Outcome<RecordId, PublishStatus | HomeStatus>>;
+  publish(
+    topic: Topic,
+    text: string,
+  ): Promise<Outcome<RecordId, PublishStatus | 'topic_undecided' | HomeStatus>>;
   /** The retained records of a topic that is not a ledger, in the order of its chronicle. None if it is closed. */
   said(topic: Topic): readonly SignedRecord[];
   /** The state that a snapshot saves. */

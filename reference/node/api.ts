@@ -117,6 +117,7 @@ export const createApi = (options: ApiOptions): Node => {
     // Topics, by the names that people use.
     open: named.open,
     close: named.close,
+    withhold: named.withhold,
     publish: named.publish,
     said: named.said,
     topics: named.topics,

@@ -20,6 +20,6 @@ export interface CommandLines {
   /** Lets a steward propose to replace a key. */
   readonly replaceKey: string;
   followCurrency(currency: string): string;
-  openTopic(topic: Topic, scope: 'local' | 'public'): string;
+  openTopic(topic: Topic, scope: 'local' | 'members' | 'public'): string;
   closeTopic(topic: Topic): string;
 }

@@ -1,7 +1,7 @@
 /** Presents the events of a node to clients that watch it: as objects for programs, and as lines of text for people. */
 import type { Json } from '#contracts/identifiers.ts';
 import type { Node, NodeEvent } from '#contracts/node.ts';
-import { counted } from '#reference/terminal/text.ts';
+import { counted, quoted } from '#reference/terminal/text.ts';
 import { disputeLine, disputeTold } from './disputes/told.ts';
 import {
   foreignLine,
@@ -105,7 +105,7 @@ export const eventLine = (event: EventView): string | undefined => {
     case 'heard':
       return `${event.author} published a message in ${event.topic}`;
     case 'invited':
-      return `${event.opener} opened ${event.topic} for you: "npm run node open ${event.topic}"`;
+      return `${event.opener} opened ${event.topic} for you: npm run node open ${event.topic} by ${quoted(event.opener)}`;
     case 'merged':
       return decisionLine(event);
     case 'certified':

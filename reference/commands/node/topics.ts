@@ -34,7 +34,7 @@ const readers = (access: string): string => {
 export const printTopics = (held: ResultOf<'gossip.topics'>): readonly string[] => {
   const rows = held.map((each) => ({
     topic: each.opener === undefined ? each.topic : `${each.topic} by ${each.opener}`,
-    for: each.scope === 'local' ? 'this node' : readers(each.access),
+    for: readers(each.access),
     records: each.records,
     authors: each.authors,
     waiting: each.waiting,
@@ -83,7 +83,7 @@ export const invitations = question({
 });
 
 export const open = question({
-  summary: 'opens a topic, such as garden:plans',
+  summary: 'opens a topic for members, such as garden:plans',
   usage: 'TOPIC',
   restMin: 1,
   restMax: 1,
@@ -94,12 +94,13 @@ export const open = question({
     },
     trusted: {
       value: 'CLASS',
-      summary: `admits only peers of this class or a higher class: ${TRUST_CLASSES.join(', ')}`,
+      summary: `admits only members of this class or a higher class: ${TRUST_CLASSES.join(', ')}`,
     },
     by: { value: 'WHO', summary: 'joins the private topic that WHO opened for you' },
-    public: {
-      summary: 'opens the public topic, even if you are invited to a private topic of this name',
+    members: {
+      summary: 'is for all members, even if you are invited to a private topic; undoes "public"',
     },
+    public: { summary: 'lets anybody with network.json read it, even if it is open already' },
     local: { summary: 'sends its records to no peer' },
     records: {
       value: 'N',
@@ -117,25 +118,36 @@ export const open = question({
     if (allowed?.includes('')) {
       throw new Fault('usage', 'for: expected names, separated by commas');
     }
+    const limit = (word: string, max: number): number | undefined =>
+      values.has(word) ? wholeNumber(args, word, max, [1, max]) : undefined;
     return {
       topic: rest[0]!,
       allowed,
       minTrust: oneOf(args, 'trusted', TRUST_CLASSES),
       by: values.get('by'),
+      members: values.has('members'),
       public: values.has('public'),
       scope: values.has('local') ? 'local' : 'network',
-      records: wholeNumber(args, 'records', RETENTION_DEFAULT.recordsMax, [
-        1,
-        RETENTION_RECORDS_MAX,
-      ]),
-      days: wholeNumber(args, 'days', DAYS, [1, TOPIC_DAYS_MAX]),
+      records: limit('records', RETENTION_RECORDS_MAX),
+      days: limit('days', TOPIC_DAYS_MAX),
     };
   },
-  print: ({ topic, access, scope, opener }) => [
+  print: ({ topic, access, scope, opener, by, unadmitted = [], needsRestart }) => [
     `${topic} is open here, for: ${scope === 'local' ? 'this node only' : access}`,
-    ...(opener === undefined
+    ...(access === 'public' && opener === undefined
+      ? [
+          `Anybody with network.json can read all its notes here. To undo that: npm run node open ${topic} members`,
+        ]
+      : []),
+    ...(needsRestart ? ['The new limits apply from the next start of this node.'] : []),
+    ...unadmitted.map(
+      (name) => `${name} is no member, and reads nothing until the stewards admit that key.`,
+    ),
+    ...(by === undefined
       ? []
-      : [`opened by ${opener}; each of them joins with "npm run node open ${topic}"`]),
+      : [
+          `opened by ${opener}; each other reader types: npm run node open ${topic} by ${quoted(by)}`,
+        ]),
   ],
 });
 

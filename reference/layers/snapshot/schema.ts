@@ -65,12 +65,15 @@ const access: z.ZodType<TopicAccess> = z.discriminatedUnion('access', [
   z.strictObject({ access: z.literal('TrustGated'), minTrust: z.enum(TRUST_CLASSES) }),
 ]);
 
-const policy: z.ZodType<TopicPolicy> = z.strictObject({
-  topic: z.custom<Topic>(isMember(TOPIC_PATTERN), 'expected a topic such as garden:plans'),
-  access,
-  scope: z.enum(TOPIC_SCOPES),
-  retention: z.exactOptional(z.strictObject({ recordsMax: count, ageMsMax: count })),
-});
+const policy: z.ZodType<TopicPolicy> = z
+  .strictObject({
+    topic: z.custom<Topic>(isMember(TOPIC_PATTERN), 'expected a topic such as garden:plans'),
+    access,
+    isPublic: z.exactOptional(z.literal(true)),
+    scope: z.enum(TOPIC_SCOPES),
+    retention: z.exactOptional(z.strictObject({ recordsMax: count, ageMsMax: count })),
+  })
+  .refine((each) => !each.isPublic || each.access.access === 'Public');
 
 const topics = z.custom<readonly TopicPolicy[]>(
   (value) =>

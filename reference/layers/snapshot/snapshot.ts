@@ -87,9 +87,16 @@ const inOrder = (state: CoordinationState): CoordinationState => ({
   })),
 });
 
-const policyInOrder = ({ topic, access, scope, retention }: TopicPolicy): TopicPolicy => ({
+const policyInOrder = ({
+  topic,
+  access,
+  isPublic,
+  scope,
+  retention,
+}: TopicPolicy): TopicPolicy => ({
   topic,
   access: accessInOrder(access),
+  ...(isPublic && { isPublic }),
   scope,
   ...(retention && {
     retention: { recordsMax: retention.recordsMax, ageMsMax: retention.ageMsMax },

@@ -148,23 +148,33 @@ export interface NodeMethods {
   /** The topics of this node, ledgers included. */
   'gossip.topics'(): TopicStatus[];
   /**
-   * Opens a topic for notes, either for everybody or only for the people in `allowed`. The topic keeps at most
-   * `records` records, for `days` days. Default: 10 000 records, 30 days.
+   * Opens a topic for notes, either for all members or only for the people in `allowed`. The topic keeps at most
+   * `records` records, for `days` days. Default: 10 000 records, 30 days. To join a private topic, always give `by`:
+   * the name alone opens a topic for all members if the invitation has not arrived.
    */
   'gossip.open'(params: {
     topic: string;
     allowed?: readonly string[];
-    /** Accepts the private topic that this person opened for you. */
+    /** Accepts the private topic that this person opened for you, and never opens another one. */
     by?: string;
-    /** Opens the topic for everybody, even if somebody has opened a private one of this name for you. */
+    /** Opens the topic for all members, even if you are invited to a private one of this name. It undoes `public`. */
+    members?: boolean;
+    /** Lets keys that are no members read too. A topic that is open for members keeps its notes and its limits. */
     public?: boolean;
-    /** Opens the topic only for people who have at least this trust class on this node. */
+    /** Opens the topic only for members who have at least this trust class on this node. */
     minTrust?: Trust['class'];
     /** A `local` topic is for this node only. Default: `network`. */
     scope?: 'network' | 'local';
     records?: number;
     days?: number;
-  }): OpenTopic;
+  }): OpenTopic & {
+    /** For a private topic, what the other readers give as `by`: the opener's name, or else the whole DID. */
+    by?: string;
+    /** The listed readers who are no members. They read nothing until they are admitted. */
+    unadmitted?: string[];
+    /** Is set if an open topic got new limits, which apply from the next start. */
+    needsRestart?: boolean;
+  };
   /** Closes a topic on this node. */
   'gossip.close'(params: { topic: string }): { closed: string };
   /** Signs a note and sends it to the readers of an open topic. */

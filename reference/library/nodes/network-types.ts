@@ -35,6 +35,7 @@ export interface Peer {
 /** A topic that is open on this node. */
 export interface OpenTopic {
   topic: string;
+  /** Who reads it: `members`, `public`, `this node`, a list of names, or a text such as `trusted as Partner`. */
   access: string;
   /** Either `network`, or `local` if the topic is for this node only. */
   scope: string;

@@ -1,4 +1,4 @@
-/** Opens and closes topics while the node runs. */
+/** Opens, changes and closes topics while the node runs. */
 import type { Gossip } from '#contracts/gossip.ts';
 import type { Host, Write } from '#contracts/host.ts';
 import type { Topic } from '#contracts/identifiers.ts';
@@ -19,7 +19,7 @@ export interface OpenTopicsOptions {
   readonly gossipFor: (policy: TopicPolicy) => Gossip;
   readonly store: Pick<RecordStore, 'forget' | 'marks' | 'recall'>;
   readonly effectRunner: Pick<EffectRunner, 'forget' | 'write'>;
-  readonly topicPeers: Pick<TopicPeers, 'onTopicOpened' | 'onTopicClosed'>;
+  readonly topicPeers: Pick<TopicPeers, 'onTopicOpened' | 'onTopicClosed' | 'review'>;
   /** Called when the list of open topics has changed. */
   readonly onChange: () => void;
 }
@@ -31,6 +31,11 @@ export interface OpenTopics extends Pick<Node, 'close'> {
    * not open.
    */
   begin(policy: TopicPolicy): void;
+  /**
+   * Gives an open topic another policy, and keeps its records. Peers join or leave it at once. Its gossip gets a new
+   * retention only at the next start.
+   */
+  change(policy: TopicPolicy): void;
   /** Closes a topic and deletes its records. The caller must make sure that the topic is open. */
   end(topic: Topic): void;
 }
@@ -72,6 +77,12 @@ export const createOpenTopics = (options: OpenTopicsOptions): OpenTopics => {
   return {
     begin,
     end,
+    change(policy) {
+      policies.put(policy);
+      host.log('info', 'topic_opened', { ...policy });
+      topicPeers.review();
+      onChange();
+    },
     open(policy) {
       const outcome = policies.objection(policy) ?? policies.admit(host.monotonic());
       if (outcome.ok) begin(policy);

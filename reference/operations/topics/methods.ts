@@ -2,6 +2,7 @@
  * The `gossip.*` methods of a node. They report on the records of each topic, and open, close, read and publish in
  * topics that are not ledgers.
  */
+import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod';
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import { messageOf } from '#contracts/faults.ts';
@@ -11,14 +12,17 @@ import type { Node, TopicView } from '#contracts/node.ts';
 import { refused, type Accepted, type Refused } from '#contracts/outcome.ts';
 import { NOTE_BYTES_MAX, type NoteBody, type SignedRecord } from '#contracts/records.ts';
 import {
+  isReserved,
   RETENTION_DEFAULT,
   RETENTION_RECORDS_MAX,
   TOPIC_SCOPES,
   type TopicAccess,
   type TopicOpenStatus,
+  type TopicPolicy,
 } from '#contracts/topics.ts';
 import { TRUST_CLASSES } from '#contracts/trust.ts';
 import { quoted } from '#reference/terminal/text.ts';
+import { knownTo } from '../shared/accounts.ts';
 import { NOTES_MAX, TOPIC_DAYS_MAX } from '../shared/limits.ts';
 import {
   people,
@@ -32,7 +36,7 @@ import {
   who,
   type MethodAnswer,
 } from '../shared/method.ts';
-import { nameOf } from '../shared/people.ts';
+import { membersOf, nameOf, personNamed } from '../shared/people.ts';
 
 /** The most people that a request can name for a private topic. */
 const ALLOWED_MAX = 1_024;
@@ -46,11 +50,12 @@ export const topicName = z.string().min(1, EXPECTED).max(128, EXPECTED);
 const ofTopic = z.strictObject({ topic: topicName });
 type OfTopic = z.infer<typeof ofTopic>;
 
-/** A rule as people write it: `public`, `alice, bob`, `trusted as Partner`. */
-const accessText = (node: Node, access: TopicAccess): string => {
+/** Who reads a topic, as people write it: `members`, `public`, `alice, bob`, `trusted as Partner`, `this node`. */
+const accessText = (node: Node, { access, isPublic, scope }: TopicPolicy): string => {
+  if (scope === 'local') return 'this node';
   switch (access.access) {
     case 'Public':
-      return 'public';
+      return isPublic ? 'public' : 'members';
     case 'Private':
       return access.allowed.map((did) => nameOf(did, node.network.genesis)).join(', ');
     case 'TrustGated':
@@ -59,15 +64,27 @@ const accessText = (node: Node, access: TopicAccess): string => {
 };
 
 const view = (node: Node, topic: TopicView) => {
-  const { access, scope, retention, opener, ...rest } = topic;
+  const { access: _, isPublic: __, scope, retention, opener, ...rest } = topic;
   return {
     ...rest,
-    access: accessText(node, access),
+    access: accessText(node, topic),
     scope,
     retention: retention === undefined ? null : { ...retention },
     ...(opener && { opener: nameOf(opener, node.network.genesis), outdated: [] as string[] }),
   };
 };
+
+/** The topic in which this node publishes under a name, if the name is open. */
+const openUnder = (node: Node, name: Topic): TopicView | undefined =>
+  node.topics().find((each) => each.topic === name);
+
+/** Whether a topic is for all members or for the public. */
+const isForAll = (topic: TopicView): boolean =>
+  topic.scope === 'network' && topic.opener === undefined;
+
+/** The command that opens a topic for all members or the public, as `isPublic` says, and accepts no invitation. */
+const openForAll = ({ topic, isPublic }: Pick<TopicPolicy, 'topic' | 'isPublic'>): string =>
+  `"open ${topic} ${isPublic ? 'public' : 'members'}"`;
 
 /** The commands that accept this node's invitations to a topic of this name, one for each member who has opened one. */
 const offersOf = (node: Node, name: Topic): string =>
@@ -77,24 +94,41 @@ const offersOf = (node: Node, name: Topic): string =>
     .map(({ opener }) => `"open ${name} by ${quoted(nameOf(opener, node.network.genesis))}"`)
     .join(' or ');
 
+/** Says who reads the topic that is open under a name, and how to get another topic of that name. */
+const openAlready = (node: Node, open: TopicView, asked: Wish): string => {
+  const { topic: name, opener, isPublic } = open;
+  const by = opener === undefined ? '' : `, by ${nameOf(opener, node.network.genesis)}`;
+  const offers = offersOf(node, name);
+  return [
+    `${name} is open already${by}, for: ${accessText(node, open)}`,
+    ...(isPublic ? [`To keep it among members, type ${openForAll({ topic: name })}`] : []),
+    ...(isForAll(open) && !isByRule(asked)
+      ? []
+      : [`Before you open another topic of that name, type "close ${name}"`]),
+    ...(offers === '' ? [] : [`For the private topic, type ${offers}`]),
+  ].join('. ');
+};
+
 /** Why a topic was not opened, and what to type in its place. */
 const notOpened = (
   node: Node,
-  { topic: name, by }: { readonly topic: Topic; readonly by?: string | undefined },
+  asked: Wish,
   refusal: Refused<TopicOpenStatus>,
 ): Refused<TopicOpenStatus> => {
-  const offers = offersOf(node, name);
+  const { topic: name, by } = asked;
+  const open = openUnder(node, name);
   switch (refusal.status) {
     case 'topic_ambiguous':
-      return refused(refusal.status, `${refusal.reason}: type ${offers}, or "open ${name} public"`);
+      return refused(
+        refusal.status,
+        `${refusal.reason}: type ${offersOf(node, name)}. For the topic of all members, type ${openForAll({ topic: name })}`,
+      );
     case 'topic_exists':
-      return offers === ''
-        ? refusal
-        : refused(refusal.status, `${refusal.reason}. For the private topic, type ${offers}`);
+      return open ? refused(refusal.status, openAlready(node, open, asked)) : refusal;
     case 'invitation_unknown':
       return refused(
         refusal.status,
-        `${by} has not opened ${name} for you, or no reader of it is linked. "npm run node invitations" shows what waits for you`,
+        `${by} has not opened ${name} for you, or no reader of it is linked. Try again when "npm run node invitations" shows it`,
       );
     default:
       return refusal;
@@ -126,34 +160,66 @@ const wish = z.strictObject({
   allowed: z.array(people).max(ALLOWED_MAX).optional(),
   minTrust: z.enum(TRUST_CLASSES).optional(),
   by: person.optional(),
+  members: z.boolean().default(false),
   public: z.boolean().default(false),
   scope: z.enum(TOPIC_SCOPES).default('network'),
-  records: z.int().min(1).max(RETENTION_RECORDS_MAX).default(RETENTION_DEFAULT.recordsMax),
-  days: z
-    .int()
-    .min(1)
-    .max(TOPIC_DAYS_MAX)
-    .default(RETENTION_DEFAULT.ageMsMax / DAY_MS),
+  records: z.int().min(1).max(RETENTION_RECORDS_MAX).optional(),
+  days: z.int().min(1).max(TOPIC_DAYS_MAX).optional(),
 });
+type Wish = z.infer<typeof wish>;
 
-const open = async (node: Node, asked: z.infer<typeof wish>) => {
-  const refusal = notRunning(node);
-  if (refusal) return refusal;
-  const { allowed, minTrust, scope, records, days, by } = asked;
+/** Whether a wish chooses the readers itself: by a list, by a trust class, or as this node only. */
+const isByRule = ({ allowed, minTrust, scope }: Wish): boolean =>
+  allowed !== undefined || minTrust !== undefined || scope === 'local';
+
+/** Why the words of a wish contradict each other, if they do. */
+const contradictionIn = (asked: Wish): string | undefined => {
+  const { allowed, minTrust, by, members } = asked;
   if (allowed !== undefined && minTrust !== undefined) {
-    return refused('params_invalid', 'a topic has a list of readers or a lowest class, not both');
+    return 'a topic has a list of readers or a lowest class, not both';
   }
-  const isByRule = allowed !== undefined || minTrust !== undefined || scope === 'local';
-  if (by !== undefined && (isByRule || asked.public)) {
-    return refused('params_invalid', `only ${by} decides who reads the topic of ${by}`);
+  if (by !== undefined && (isByRule(asked) || members || asked.public)) {
+    return `only ${by} decides who reads the topic of ${by}`;
   }
-  if (asked.public && isByRule) {
-    return refused(
-      'params_invalid',
-      'a public topic is for everybody: type "public" without "for", "trusted" and "local"',
-    );
-  }
-  const opener = by === undefined ? undefined : who(node, by);
+  if (members && asked.public) return 'expected "members" or "public", got both';
+  return isByRule(asked) && (members || asked.public)
+    ? `type "${members ? 'members' : 'public'}" without "for", "trusted" and "local", which choose fewer readers`
+    : undefined;
+};
+
+/** Finds the opener whom `by` names. This node may know an opener only from the invitation. */
+const openerNamed = (node: Node, by: string): ReturnType<typeof who> => {
+  const openers = node.invitations().map(({ opener }) => opener);
+  const found = who(node, by, false, () => new Set([...knownTo(node), ...openers]));
+  return found.ok || found.status !== 'person_unknown'
+    ? found
+    : refused(
+        found.status,
+        `${found.reason}${found.reason.endsWith('?') ? '' : '.'} A new member's name arrives over a link. Try again when "npm run node invitations" shows the topic`,
+      );
+};
+
+/** The answer for a topic that was opened. `by` is what another reader types, so it is never the mere end of a DID. */
+const openedView = (node: Node, topic: TopicView) => {
+  const { genesis } = node.network;
+  const { access, scope, opener } = topic;
+  const members = membersOf(node);
+  const readers = access.access === 'Private' && scope === 'network' ? access.allowed : [];
+  const unadmitted = readers.filter((did) => !members.has(did)).map((did) => nameOf(did, genesis));
+  const name = opener && nameOf(opener, genesis);
+  return {
+    topic: topic.topic,
+    access: accessText(node, topic),
+    scope,
+    ...(opener &&
+      name && { opener: name, by: personNamed(name, genesis) === opener ? name : opener }),
+    ...(unadmitted.length > 0 && { unadmitted }),
+  };
+};
+
+const openAsAsked = async (node: Node, asked: Wish) => {
+  const { topic, allowed, minTrust, scope, records, days, by } = asked;
+  const opener = by === undefined ? undefined : openerNamed(node, by);
   if (opener?.ok === false) return opener;
   const dids: Did[] = [];
   for (const text of peopleIn(node, allowed ?? [], ALLOWED_MAX)) {
@@ -167,25 +233,57 @@ const open = async (node: Node, asked: z.infer<typeof wish>) => {
       : minTrust !== undefined
         ? { access: 'TrustGated', minTrust }
         : { access: 'Public' };
-  const retention = { recordsMax: records, ageMsMax: days * DAY_MS };
-  const whose = asked.public ? 'everybody' : opener?.value;
-  const outcome = node.open({ topic: asked.topic, access, scope, retention }, whose);
-  if (!outcome.ok) return notOpened(node, asked, outcome);
-  const found = node.topics().find((each) => each.topic === asked.topic);
-  const opened = ok({
-    topic: asked.topic,
-    access: accessText(node, found?.access ?? access),
+  const whose = asked.members || asked.public ? 'everybody' : opener?.value;
+  // A topic that only changes between members and the public keeps its limits.
+  const before = whose === 'everybody' ? openUnder(node, topic)?.retention : undefined;
+  const { recordsMax, ageMsMax } = before ?? RETENTION_DEFAULT;
+  const retention = {
+    recordsMax: records ?? recordsMax,
+    ageMsMax: days === undefined ? ageMsMax : days * DAY_MS,
+  };
+  const policy: TopicPolicy = {
+    topic,
+    access,
+    ...(asked.public && { isPublic: true }),
     scope,
-    ...(found?.opener && { opener: nameOf(found.opener, node.network.genesis) }),
-  });
-  return kept(node, opened, `${asked.topic} is open`);
+    retention,
+  };
+  const outcome = node.open(policy, whose);
+  if (!outcome.ok) return notOpened(node, asked, outcome);
+  const needsRestart = before !== undefined && !isDeepStrictEqual(before, retention);
+  const opened = {
+    ...openedView(node, openUnder(node, topic)!),
+    ...(needsRestart && { needsRestart }),
+  };
+  return kept(node, ok(opened), `${topic} is open`);
 };
 
-export const unknownTopic = (node: Node, name: Topic): Refused<'topic_unknown'> =>
-  refused(
-    'topic_unknown',
-    `${name} is not open here: type ${offersOf(node, name) || `"open ${name}"`}`,
-  );
+const open = async (node: Node, asked: Wish) => {
+  const refusal = notRunning(node);
+  if (refusal) return refusal;
+  const contradiction = contradictionIn(asked);
+  if (contradiction !== undefined) return refused('params_invalid', contradiction);
+  const answer = await openAsAsked(node, asked);
+  if (answer.ok || (asked.by === undefined && !isByRule(asked))) return answer;
+  const other = openUnder(node, asked.topic);
+  if (!other || !isForAll(other) || isReserved(other.topic)) return answer;
+  // The next note is probably meant for the private topic, so it must not go to the readers of this one.
+  node.withhold(asked.topic);
+  return { ...answer, reason: `${answer.reason}. ${withheldText(node, other)}` };
+};
+
+/** Says that a topic takes no notes after the refusal of a private one, and how the operator ends that. */
+const withheldText = (node: Node, topic: TopicView): string =>
+  `The ${topic.topic} that is open here is for: ${accessText(node, topic)}. It takes no notes from you until you confirm it with ${openForAll(topic)}`;
+
+/** The refusal for a topic that is not open. It never advises the bare name, which may open it for all members. */
+export const unknownTopic = (node: Node, name: Topic): Refused<'topic_unknown'> => {
+  const offers = offersOf(node, name);
+  const advice =
+    offers ||
+    `"open ${name} by WHO" if WHO has opened it for you, or ${openForAll({ topic: name })} to share it with all members`;
+  return refused('topic_unknown', `${name} is not open here: type ${advice}`);
+};
 
 const close = async (node: Node, asked: OfTopic) => {
   const refusal = notRunning(node);
@@ -193,7 +291,7 @@ const close = async (node: Node, asked: OfTopic) => {
   if (node.close(asked.topic)) {
     return kept(node, ok({ closed: asked.topic }), `${asked.topic} is closed`);
   }
-  return node.topics().some((each) => each.topic === asked.topic)
+  return openUnder(node, asked.topic)
     ? refused('topic_reserved', `${asked.topic} stays open`)
     : refused('topic_unknown', `${asked.topic} is not open here`);
 };
@@ -212,6 +310,15 @@ const publish = async (node: Node, asked: z.infer<typeof note>) => {
   if (refusal) return refusal;
   const outcome = await node.publish(asked.topic, asked.text);
   if (outcome.ok) return ok({ id: outcome.value, topic: asked.topic });
+  if (outcome.status === 'topic_undecided') {
+    const offers = offersOf(node, asked.topic);
+    const advice = offers === '' ? 'repeat that "open"' : `type ${offers}`;
+    const other = withheldText(node, openUnder(node, asked.topic)!);
+    return refused(
+      outcome.status,
+      `you asked for a private ${asked.topic}, which is not open: ${advice}. ${other}`,
+    );
+  }
   return outcome.status === 'topic_unknown' ? unknownTopic(node, asked.topic) : outcome;
 };
 
@@ -228,7 +335,7 @@ const saying = (node: Node, record: SignedRecord) => ({
 const said = (node: Node, asked: OfTopic & { readonly limit: number }) => {
   const refusal = notRunning(node);
   if (refusal) return refusal;
-  const known = node.topics().find((each) => each.topic === asked.topic);
+  const known = openUnder(node, asked.topic);
   if (!known) return unknownTopic(node, asked.topic);
   if (known.retention === undefined) {
     const command = asked.topic === COUNCIL_TOPIC ? 'council status' : 'history';
@@ -239,15 +346,14 @@ const said = (node: Node, asked: OfTopic & { readonly limit: number }) => {
 };
 
 const heads = (node: Node, asked: OfTopic) => {
-  if (!node.topics().some((each) => each.topic === asked.topic))
-    return unknownTopic(node, asked.topic);
+  if (!openUnder(node, asked.topic)) return unknownTopic(node, asked.topic);
   const ids = node.knowledge(asked.topic).heads();
   return ok({ topic: asked.topic, count: ids.length, heads: ids.slice(0, HEADS_SHOWN_MAX) });
 };
 
 /** The digest that the node would send for a topic at this moment. */
 const digest = (node: Node, asked: OfTopic) => {
-  const found = node.topics().find((each) => each.topic === asked.topic);
+  const found = openUnder(node, asked.topic);
   if (!found) return unknownTopic(node, asked.topic);
   const components = [...node.knowledge(asked.topic).clock()];
   return ok({

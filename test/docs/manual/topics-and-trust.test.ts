@@ -76,7 +76,7 @@ beforeAll(async () => {
 });
 afterAll(() => coop.close());
 
-hasTables(PAGE, { 'a public topic': () => topic, 'a partner': () => partner, classes });
+hasTables(PAGE, { 'a topic for members': () => topic, 'a partner': () => partner, classes });
 
 it('says which names a topic may have', () => {
   const text = textUnder('Topic names');

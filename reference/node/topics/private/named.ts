@@ -7,6 +7,7 @@
  */
 import type { Host } from '#contracts/host.ts';
 import type { Did, Topic } from '#contracts/identifiers.ts';
+import { WAITING_TOPIC } from '#contracts/joining.ts';
 import type { Node, TopicView } from '#contracts/node.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
 import { ADDRESS_TOPIC } from '#contracts/peer-exchange.ts';
@@ -28,10 +29,10 @@ export interface NamedOptions {
   readonly self: Did;
   readonly host: Pick<Host, 'monotonic'>;
   readonly trust: Pick<TrustLayer, 'classOf'>;
-  readonly policies: Pick<Policies, 'of' | 'objection' | 'admit'>;
-  readonly privateStorage: Pick<PrivateStorage, 'registry' | 'rules'>;
+  readonly policies: Pick<Policies, 'of' | 'objection' | 'admit' | 'mayClose'>;
+  readonly privateStorage: Pick<PrivateStorage, 'registry' | 'rules' | 'withheld'>;
   readonly privateTopics: PrivateTopics;
-  readonly openTopics: Pick<OpenTopics, 'open' | 'close'>;
+  readonly openTopics: Pick<OpenTopics, 'open' | 'change' | 'close'>;
   /** `publishNote` and `queries` take the name that nodes use for a topic. For a private topic, that name is a hash. */
   readonly publishNote: Node['publish'];
   readonly queries: Pick<Node, 'said' | 'topics' | 'knowledge'>;
@@ -40,7 +41,15 @@ export interface NamedOptions {
 /** The operations of a node that take or return the name of a topic. */
 export type NamedTopics = Pick<
   Node,
-  'open' | 'close' | 'publish' | 'said' | 'topics' | 'knowledge' | 'invitations' | 'topicName'
+  | 'open'
+  | 'close'
+  | 'withhold'
+  | 'publish'
+  | 'said'
+  | 'topics'
+  | 'knowledge'
+  | 'invitations'
+  | 'topicName'
 >;
 
 /** Merges the records of several topics into one list by time, and keeps the causal order within each topic. */
@@ -58,7 +67,7 @@ const merged = (topics: readonly (readonly SignedRecord[])[]): SignedRecord[] =>
 
 export const createNamed = (options: NamedOptions): NamedTopics => {
   const { self, host, trust, policies, privateTopics, openTopics, publishNote, queries } = options;
-  const { registry, rules } = options.privateStorage;
+  const { registry, rules, withheld } = options.privateStorage;
 
   /**
    * The invitation that a name refers to, if any. `whose` selects the opener. If `whose` is undefined, invitations by
@@ -99,7 +108,7 @@ export const createNamed = (options: NamedOptions): NamedTopics => {
 
   /**
    * Opens a name that was given without an access rule: accepts an invitation if there is one, and otherwise opens the
-   * public topic.
+   * topic for all members. With `whose`, it accepts that opener's invitation or refuses.
    */
   const openAsMeant = (
     policy: TopicPolicy,
@@ -110,7 +119,7 @@ export const createNamed = (options: NamedOptions): NamedTopics => {
     if (!meant.ok) return meant;
     if (!meant.value) {
       const outcome = openTopics.open(policy);
-      if (outcome.ok) privateTopics.onPublicOpened(name);
+      if (outcome.ok) privateTopics.onOpenedByName(name);
       return outcome;
     }
     const admitted = policies.admit(host.monotonic());
@@ -120,14 +129,32 @@ export const createNamed = (options: NamedOptions): NamedTopics => {
     return admitted;
   };
 
-  const open: Node['open'] = (policy, whose) => {
-    const { topic: name, access, scope } = policy;
+  /** Whether a name is open for all members, or for the public. */
+  const isOpenForAll = (name: Topic): boolean => policies.of(name)?.scope === 'network';
+
+  /** Makes an open topic public or takes that back, and lets it take notes again. Returns false if nothing changes. */
+  const reopen = (policy: TopicPolicy): boolean => {
+    const { topic: name, isPublic } = policy;
+    privateTopics.onChosen(name);
+    if (policies.of(name)?.isPublic === isPublic && !withheld.has(name)) return false;
+    openTopics.change(policy);
+    return true;
+  };
+
+  const tryOpen: Node['open'] = (policy, whose) => {
+    const { topic: name, access, isPublic, scope } = policy;
+    if (isPublic && name === WAITING_TOPIC) {
+      return refused('topic_reserved', `${name} has the requests to join, and cannot be public`);
+    }
     const isOwn = isForSome(policy);
-    const isByName = !isOwn && scope === 'network' && whose !== 'everybody';
+    const isForAll = !isOwn && scope === 'network';
+    const isByName = isForAll && whose !== 'everybody' && !isPublic;
     const objection = policies.objection(policy);
-    // If the operator names an opener, the invitation replaces the public topic.
-    const isReplaced = isByName && whose !== undefined && policies.of(name)?.scope === 'network';
-    if (objection && !(isReplaced && objection.status === 'topic_exists')) return objection;
+    const isTaken = objection?.status === 'topic_exists' && isForAll && isOpenForAll(name);
+    if (isTaken && !isByName && reopen(policy)) return accepted(undefined);
+    // If the operator names an opener, the invitation replaces the open topic.
+    const isReplaced = isTaken && isByName && whose !== undefined;
+    if (objection && !isReplaced) return objection;
     const channel = registry.channel(name);
     const isChange = isOwn && channel?.opener === self && !isSameAccess(channel.access, access);
     if (channel && !isChange) return refused('topic_exists', `${name} is open already`);
@@ -146,7 +173,14 @@ export const createNamed = (options: NamedOptions): NamedTopics => {
   const publish: Node['publish'] = async (name, text) => {
     const channel = registry.channel(name);
     const [home] = registry.behind(name);
-    if (!channel || !home) return publishNote(name, text);
+    if (!channel || !home) {
+      return withheld.has(name) && isOpenForAll(name)
+        ? refused(
+            'topic_undecided',
+            `you asked for a private ${name}, but another topic of that name is open here`,
+          )
+        : publishNote(name, text);
+    }
     const outcome = await privateTopics.note(home.topic, text);
     const next = registry.channel(name);
     // A new topic may have replaced the home while the note waited. If the opener and the access rule are the same, the
@@ -160,8 +194,18 @@ export const createNamed = (options: NamedOptions): NamedTopics => {
   };
 
   return {
-    open,
-    close: (name) => privateTopics.leave(name) || openTopics.close(name),
+    open(policy, whose) {
+      const outcome = tryOpen(policy, whose);
+      if (outcome.ok) privateTopics.release(policy.topic);
+      return outcome;
+    },
+    close(name) {
+      privateTopics.release(name);
+      return privateTopics.leave(name) || openTopics.close(name);
+    },
+    withhold(name) {
+      if (isOpenForAll(name) && policies.mayClose(name)) privateTopics.withhold(name);
+    },
     publish,
     said(name) {
       const behind = registry.behind(name);

@@ -34,7 +34,7 @@ export interface PrivateTopicsOptions {
   readonly policies: Policies;
   readonly gossips: Gossips;
   readonly topicPeers: Pick<TopicPeers, 'review' | 'subscribers'>;
-  /** Opens and closes public topics, and starts and ends the gossip of private ones. */
+  /** Opens and closes the topics for all members, and starts and ends the gossip of private ones. */
   readonly openTopics: OpenTopics;
   /** The peers that are connected at the moment. */
   readonly peers: () => readonly Did[];
@@ -57,10 +57,16 @@ export interface PrivateTopics {
   /** Stops using a name. Returns false if it was not in use. */
   leave(name: Topic): boolean;
   /**
-   * Records that a public topic was opened. The operator may have meant an invitation that has not arrived. If it
-   * arrives while the public topic is empty, it replaces that topic.
+   * Records that a topic for all members was opened by its name alone. The operator may have meant an invitation that
+   * has not arrived. If it arrives while that topic is empty, it replaces the topic.
    */
-  onPublicOpened(name: Topic): void;
+  onOpenedByName(name: Topic): void;
+  /** Records that the operator has chosen the open topic of this name, so that no invitation replaces it by itself. */
+  onChosen(name: Topic): void;
+  /** Adds a name to `PrivateStorage.withheld`, and saves that. No invitation replaces its topic by itself. */
+  withhold(name: Topic): void;
+  /** Undoes `withhold`. */
+  release(name: Topic): void;
   /**
    * Replaces each of this node's own topics that has a reader who is not trusted enough any more, with a new topic
    * without that reader. The caller must call this when trust may have changed, and before a note is signed.
@@ -83,7 +89,7 @@ export interface PrivateTopics {
 export const createPrivateTopics = (options: PrivateTopicsOptions): PrivateTopics => {
   const { self, host, privateStorage, records, trust, policies, gossips, topicPeers } = options;
   const { openTopics, peers } = options;
-  const { registry, rules, signing } = privateStorage;
+  const { registry, rules, signing, withheld } = privateStorage;
   const inviting = createInviting();
   /** The open private topics, by the name that people use. */
   const running = new Map<Topic, readonly Topic[]>();
@@ -93,7 +99,7 @@ export const createPrivateTopics = (options: PrivateTopicsOptions): PrivateTopic
       registry.behind(name).map(({ topic }) => topic),
     );
   }
-  /** The public topics that an invitation may still replace. */
+  /** The topics for all members that an invitation may still replace. */
   const undecided = new Set<Topic>();
   let saving = Promise.resolve();
 
@@ -180,10 +186,10 @@ export const createPrivateTopics = (options: PrivateTopicsOptions): PrivateTopic
   };
 
   /**
-   * Accepts an invitation in place of the public topic of the same name, if that topic is empty and in `undecided`, and
-   * the opener is no stranger.
+   * Accepts an invitation in place of the members' topic of the same name, if that topic is empty and in `undecided`,
+   * and the opener is no stranger.
    */
-  const replacePublic = (topic: PrivateTopic): void => {
+  const replaceUndecided = (topic: PrivateTopic): void => {
     const { name, opener } = topic;
     const policy = undecided.has(name) ? policies.of(name) : undefined;
     if (!policy || gossips.get(name)?.knowledge.count !== 0 || isStranger(opener)) return;
@@ -203,7 +209,7 @@ export const createPrivateTopics = (options: PrivateTopicsOptions): PrivateTopic
     if (registry.addList(rule, record)) {
       const topic = registry.of(opener, name)!;
       if (registry.behind(name).includes(topic)) follow(name);
-      else replacePublic(topic);
+      else replaceUndecided(topic);
       if (isFirst && !registry.channel(name)) {
         host.log('info', 'invited', { name, opener });
         options.emit({
@@ -249,7 +255,16 @@ export const createPrivateTopics = (options: PrivateTopicsOptions): PrivateTopic
       if (isInUse) follow(name);
       return isInUse;
     },
-    onPublicOpened: (name) => void undecided.add(name),
+    onOpenedByName: (name) => void undecided.add(name),
+    onChosen: (name) => void undecided.delete(name),
+    withhold(name) {
+      undecided.delete(name);
+      withheld.add(name);
+      save(name);
+    },
+    release(name) {
+      if (withheld.delete(name)) save(name);
+    },
     removeDistrusted,
     takeInvitations(peer, message) {
       if (!('records' in message) || !isPrivate(message.topic)) return false;

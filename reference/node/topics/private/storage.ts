@@ -21,9 +21,10 @@ import { createRules, type Origin } from './rule.ts';
 
 const KEY = 'private/';
 
-/** The value under one key: a name in use, or a topic of this node that may be opened again. */
+/** The value under one key: a name that is in use or withheld, or a topic of this node that may be opened again. */
 interface Stored {
   readonly channel?: Channel;
+  readonly isWithheld?: true;
   readonly topics: readonly (Origin & { readonly lists: readonly Json[] })[];
 }
 
@@ -85,7 +86,11 @@ export const createPrivateStorage = (options: PrivateStorageOptions) => {
   const rules = createRules(options.content, options.network);
   const registry = createRegistry(self, (opener) => trust.classOf(opener) === 'Isolated');
 
-  const restore = ({ channel, topics }: Stored): void => {
+  /** The names whose open topic takes no notes, because the operator has asked for a private one: see `Node.withhold`. */
+  const withheld = new Set<Topic>();
+
+  const restore = (key: string, { channel, isWithheld, topics }: Stored): void => {
+    if (isWithheld) withheld.add(key.slice(KEY.length));
     if (channel) registry.use(channel);
     for (const { opener, name, number, lists } of topics) {
       const origin = { opener, name, number };
@@ -139,10 +144,11 @@ export const createPrivateStorage = (options: PrivateStorageOptions) => {
     rules,
     registry,
     signing,
+    withheld,
     async load(): Promise<void> {
       for await (const [key, text] of host.store.load(KEY)) {
         try {
-          restore(JSON.parse(text) as Stored);
+          restore(key, JSON.parse(text) as Stored);
         } catch (error) {
           host.log('error', 'private_topic_damaged', { key, reason: messageOf(error) });
         }
@@ -154,10 +160,15 @@ export const createPrivateStorage = (options: PrivateStorageOptions) => {
       const channel = registry.channel(name);
       const own = registry.of(self, name);
       const topics = [...new Set([...registry.behind(name), ...(own ? [own] : [])])].map(toStored);
-      const stored: Stored = { ...(channel && { channel }), topics };
+      const isWithheld = withheld.has(name);
+      const stored: Stored = {
+        ...(channel && { channel }),
+        ...(isWithheld && { isWithheld }),
+        topics,
+      };
       return {
         key: `${KEY}${name}`,
-        value: channel || own ? JSON.stringify(stored) : undefined,
+        value: channel || own || isWithheld ? JSON.stringify(stored) : undefined,
       };
     },
 
@@ -170,9 +181,9 @@ export const createPrivateStorage = (options: PrivateStorageOptions) => {
     isForAllReaders,
 
     /**
-     * Moves the private topics of a snapshot into the registry, and returns the other policies: the public and the
-     * local ones. If a name is already in use for a private topic, a public or local topic of that name stays closed. A
-     * private one in the snapshot takes over the name if its access rule is different.
+     * Moves the private topics of a snapshot into the registry, and returns the other policies. If a name is already
+     * in use for a private topic, another kind of topic of that name stays closed. A private one in the snapshot takes
+     * over the name if its access rule is different.
      */
     adopt(policies: readonly TopicPolicy[]): readonly TopicPolicy[] {
       for (const policy of policies.filter(isForSome)) {
@@ -186,7 +197,8 @@ export const createPrivateStorage = (options: PrivateStorageOptions) => {
         if (isForSome(policy)) return false;
         if (!registry.channel(topic)) return true;
         const close = commandLines.closeTopic(topic);
-        const open = commandLines.openTopic(topic, policy.scope === 'local' ? 'local' : 'public');
+        const shared = policy.isPublic ? 'public' : 'members';
+        const open = commandLines.openTopic(topic, policy.scope === 'local' ? 'local' : shared);
         const reason =
           `${topic} is the name of a private topic on this node, so another topic of that name stays closed. ` +
           `To open the other topic: "${close}", then "${open}"`;

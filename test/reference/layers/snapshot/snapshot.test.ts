@@ -47,15 +47,18 @@ const access: fc.Arbitrary<TopicAccess> = fc.oneof(
     .constantFrom(...TRUST_CLASSES)
     .map((minTrust) => ({ access: 'TrustGated', minTrust }) as const),
 );
-const policy = fc.record(
-  {
-    topic,
-    access,
-    scope: fc.constantFrom(...TOPIC_SCOPES),
-    retention: fc.record({ recordsMax: positive, ageMsMax: positive }),
-  },
-  { requiredKeys: ['topic', 'access', 'scope'] },
-);
+const policy = fc
+  .record(
+    {
+      topic,
+      access,
+      isPublic: fc.constant(true as const),
+      scope: fc.constantFrom(...TOPIC_SCOPES),
+      retention: fc.record({ recordsMax: positive, ageMsMax: positive }),
+    },
+    { requiredKeys: ['topic', 'access', 'scope'] },
+  )
+  .filter((each) => !each.isPublic || each.access.access === 'Public');
 const byTopic = <Value>(value: fc.Arbitrary<Value>) =>
   fc.dictionary(topic, value, { maxKeys: 5, noNullPrototype: true });
 const state: fc.Arbitrary<CoordinationState> = fc.record({
@@ -232,6 +235,11 @@ describe('a hostile snapshot', () => {
     'access of nobody': withPolicy({ access: {} }),
     'no access': withPolicy({ access: null }),
     'public, with a list': withPolicy({ access: { access: 'Public', allowed: [] } }),
+    'a flag that is false': withPolicy({ isPublic: false }),
+    'private and public': withPolicy({
+      access: { access: 'Private', allowed: [] },
+      isPublic: true,
+    }),
     'private without a list': withPolicy({ access: { access: 'Private' } }),
     'private for a name': withPolicy({ access: { access: 'Private', allowed: ['bob'] } }),
     'private for all': withPolicy({ access: { access: 'Private', allowed: '*' } }),
