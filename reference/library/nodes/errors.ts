@@ -42,7 +42,8 @@ type Untimely =
   | 'refunded_already'
   | 'ruled_already'
   | 'ruling_above_entry'
-  | 'sync_incomplete';
+  | 'sync_incomplete'
+  | 'topic_undecided';
 
 /** The cause of a `NodeError`, for programs. A later release may add codes, so a `switch` needs a `default`. */
 export type NodeErrorCode =

@@ -109,7 +109,8 @@ export const rememberedLinks = async (
     ).catch((error: unknown) => {
       // The computer may have lost the remembered address. Only the owner may choose a wider one.
       if (error instanceof Fault && error.code === 'settings_invalid') {
-        error.message = [error.message, ...rememberedLines(reach)].join(' ');
+        const remembered = reach.remembered.filter(({ words }) => words !== 'alone');
+        error.message = [error.message, ...rememberedLines({ ...reach, remembered })].join(' ');
       }
       throw error;
     });

@@ -1,6 +1,7 @@
 /** Runs `node invite`: finds out where newcomers can dial this node, and makes the invitation. */
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
+import { isIP } from 'node:net';
 import { Fault } from '#contracts/faults.ts';
 import { runningOr } from '#reference/daemon/ask.ts';
 import type { Home } from '#reference/daemon/home/home.ts';
@@ -15,7 +16,9 @@ import {
 } from '#reference/daemon/joining/invitation.ts';
 import { callNode, type Control } from '#reference/daemon/serving/client.ts';
 import { textKind, writeOutput } from '#reference/host/output-file.ts';
+import { isAnywhere, parseAddress } from '#reference/host/transport/address.ts';
 import { mainHostOf, ownHosts, reachableAt } from '#reference/operations/network/reachable.ts';
+import { printWarning } from '#reference/terminal/print.ts';
 
 const INVITATION = textKind('an invitation', /^murmur\d[a-z2-7]+9?\s*$/);
 
@@ -47,10 +50,24 @@ const freePort = async (): Promise<number> => {
   return port;
 };
 
+/** Warns if the node remembers an address that this computer does not have, because the invitation will name it. */
+const warnIfLost = async (listening: string): Promise<void> => {
+  const { host } = parseAddress(listening)!;
+  if (isIP(host) === 0 || isAnywhere(host)) return;
+  const socket = createSocket(isIP(host) === 6 ? 'udp6' : 'udp4');
+  await once(socket.bind(0, host), 'listening').catch(() => {
+    printWarning(
+      `this node remembers "host ${host}", but this computer does not have that address now. Start the node with another "host", and invite again`,
+    );
+  });
+  socket.close();
+};
+
 /** A node that has never run gets its port now, so that its owner can invite first and then start it. */
 const placeOfStopped = async (home: Home): Promise<Place> => {
   await refuseIfInUse(home);
   const listening = (await readStartFile(home)).listening ?? `0.0.0.0:${await freePort()}`;
+  await warnIfLost(listening);
   const host = await mainHostOf(listening);
   await updateStartFile(home, () => ({ listening, ...(host && { host }) }));
   return { listening, running: false };
