@@ -1,7 +1,7 @@
 /** Presents the events of a node to clients that watch it: as objects for programs, and as lines of text for people. */
 import type { Json } from '#contracts/identifiers.ts';
 import type { Node, NodeEvent } from '#contracts/node.ts';
-import { counted, quoted } from '#reference/terminal/text.ts';
+import { counted } from '#reference/terminal/text.ts';
 import { disputeLine, disputeTold } from './disputes/told.ts';
 import {
   foreignLine,
@@ -14,6 +14,7 @@ import { decisionLine, decisionView } from './quarantine/views.ts';
 import { clockView } from './shared/clock-view.ts';
 import { nameOf } from './shared/people.ts';
 import { brief, clockText } from './shared/phrases.ts';
+import { invitedLine } from './topics/invited-line.ts';
 
 /** An event as an object: its name, and then the facts. */
 const view = <Name extends string, Facts extends { readonly [name: string]: Json }>(
@@ -105,7 +106,7 @@ export const eventLine = (event: EventView): string | undefined => {
     case 'heard':
       return `${event.author} published a message in ${event.topic}`;
     case 'invited':
-      return `${event.opener} opened ${event.topic} for you: npm run node open ${event.topic} by ${quoted(event.opener)}`;
+      return invitedLine(event);
     case 'merged':
       return decisionLine(event);
     case 'certified':

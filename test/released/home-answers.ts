@@ -39,6 +39,12 @@ export const expectAnswers = async (home: string, recorded: HomeAnswers): Promis
         if (Number(gave) > 0 && givenBack === gave) then[at].state = 'settled';
       }
     }
+    if (question === 'topics') {
+      // A topic that was public is for members, and a local one names its only reader.
+      for (const topic of then.filter(({ access }) => access === 'public')) {
+        topic.access = topic.scope === 'local' ? 'this node' : 'members';
+      }
+    }
     if (question === 'council status') {
       // These fields were about stewards who cannot order.
       delete then.suspended;

@@ -6,6 +6,7 @@ import { Fault } from '#contracts/faults.ts';
 import { RETENTION_DEFAULT, RETENTION_RECORDS_MAX } from '#contracts/topics.ts';
 import { TRUST_CLASSES } from '#contracts/trust.ts';
 import { openNode } from '#reference/daemon/ask.ts';
+import { invitedLine } from '#reference/operations/topics/invited-line.ts';
 import type { ResultOf } from '#reference/operations/methods.ts';
 import { NOTES_MAX, TOPIC_DAYS_MAX } from '#reference/operations/shared/limits.ts';
 import { short } from '#reference/operations/shared/phrases.ts';
@@ -53,12 +54,7 @@ export const printTopics = (held: ResultOf<'gossip.topics'>): readonly string[] 
 };
 
 const printInvitations = (invited: ResultOf<'gossip.invitations'>): readonly string[] =>
-  invited.length > 0
-    ? invited.map(
-        ({ topic, opener }) =>
-          `${opener} opened ${topic} for you: npm run node open ${topic} by ${quoted(opener)}`,
-      )
-    : ['no private topic waits for you'];
+  invited.length > 0 ? invited.map(invitedLine) : ['no private topic waits for you'];
 
 /** Lists the topics, and also the invitations to private topics. */
 export const topics = subcommand({

@@ -67,7 +67,8 @@ export const readStartFile = async (home: Home): Promise<StartFile> => {
       () => '',
     );
     printWarning(
-      `${path} cannot be read, so this node has forgotten whom to dial, and the words "port", "host" and "alone".${moved} Use "join" or "dial" again`,
+      `${path} cannot be read, so this node has forgotten whom to dial, ` +
+        `and the words "port", "host" and "alone".${moved} Use "join" or "dial" again`,
     );
     return EMPTY;
   }

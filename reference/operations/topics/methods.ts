@@ -45,6 +45,8 @@ const DAY_MS = 86_400_000;
 /** One answer lists at most this many ids. To get all ids of a ledger, export it. */
 const HEADS_SHOWN_MAX = 64;
 
+const TRY_AGAIN = 'Try again when "npm run node invitations" shows the topic';
+
 const EXPECTED = 'expected a topic, such as garden:plans';
 export const topicName = z.string().min(1, EXPECTED).max(128, EXPECTED);
 const ofTopic = z.strictObject({ topic: topicName });
@@ -121,14 +123,15 @@ const notOpened = (
     case 'topic_ambiguous':
       return refused(
         refusal.status,
-        `${refusal.reason}: type ${offersOf(node, name)}. For the topic of all members, type ${openForAll({ topic: name })}`,
+        `${refusal.reason}: type ${offersOf(node, name)}. ` +
+          `For the topic of all members, type ${openForAll({ topic: name })}`,
       );
     case 'topic_exists':
       return open ? refused(refusal.status, openAlready(node, open, asked)) : refusal;
     case 'invitation_unknown':
       return refused(
         refusal.status,
-        `${by} has not opened ${name} for you, or no reader of it is linked. Try again when "npm run node invitations" shows it`,
+        `${by} has not opened ${name} for you, or no reader of it is linked. ${TRY_AGAIN}`,
       );
     default:
       return refusal;
@@ -195,7 +198,8 @@ const openerNamed = (node: Node, by: string): ReturnType<typeof who> => {
     ? found
     : refused(
         found.status,
-        `${found.reason}${found.reason.endsWith('?') ? '' : '.'} A new member's name arrives over a link. Try again when "npm run node invitations" shows the topic`,
+        `${found.reason}${found.reason.endsWith('?') ? '' : '.'} ` +
+          `A new member's name arrives over a link. ${TRY_AGAIN}`,
       );
 };
 
@@ -274,14 +278,16 @@ const open = async (node: Node, asked: Wish) => {
 
 /** Says that a topic takes no notes after the refusal of a private one, and how the operator ends that. */
 const withheldText = (node: Node, topic: TopicView): string =>
-  `The ${topic.topic} that is open here is for: ${accessText(node, topic)}. It takes no notes from you until you confirm it with ${openForAll(topic)}`;
+  `The ${topic.topic} that is open here is for: ${accessText(node, topic)}. ` +
+  `It takes no notes from you until you confirm it with ${openForAll(topic)}`;
 
 /** The refusal for a topic that is not open. It never advises the bare name, which may open it for all members. */
 export const unknownTopic = (node: Node, name: Topic): Refused<'topic_unknown'> => {
   const offers = offersOf(node, name);
   const advice =
     offers ||
-    `"open ${name} by WHO" if WHO has opened it for you, or ${openForAll({ topic: name })} to share it with all members`;
+    `"open ${name} by WHO" if WHO has opened it for you, ` +
+      `or ${openForAll({ topic: name })} to share it with all members`;
   return refused('topic_unknown', `${name} is not open here: type ${advice}`);
 };
 

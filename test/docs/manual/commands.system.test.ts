@@ -91,6 +91,7 @@ const RARE: { readonly [command: string]: readonly string[] } = {
   ),
   compare: typed<ResultOf<'network.compare'>>('author', 'from', 'to'),
   topics: typed<ResultOf<'gossip.topics'>>('outdated'),
+  open: typed<ResultOf<'gossip.open'>>('unadmitted', 'needsRestart'),
   'ledger merge-report': typed<ResultOf<'ledger.merge.report'>>('id', 'status'),
   'quarantine release': typed<ResultOf<'ledger.quarantine.release'>>('key', 'released'),
   'council status': typed<ResultOf<'council.status'>>('missing', 'reason', 'by', 'state', 'votes', 'abstention', 'why', 'name', 'replaces', 'account', 'number', 'step', 'left', 'movable', 'proposals', 'steward', 'records', 'isRecent', 'needed', 'timestamp', 'warning', 'isRefused', 'proposal'), // prettier-ignore

@@ -24,7 +24,7 @@ export const linkWords: OptionSpec = {
   },
   host: {
     value: 'ADDRESS',
-    summary: `the address to listen at; ${HOST_DEFAULT}, as at first, is every IPv4 address`,
+    summary: `the address to listen at; ${HOST_DEFAULT} is every IPv4 address`,
     byDefault: 'that of the last start',
   },
   transport: {

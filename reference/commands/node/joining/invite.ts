@@ -57,7 +57,8 @@ const warnIfLost = async (listening: string): Promise<void> => {
   const socket = createSocket(isIP(host) === 6 ? 'udp6' : 'udp4');
   await once(socket.bind(0, host), 'listening').catch(() => {
     printWarning(
-      `this node remembers "host ${host}", but this computer does not have that address now. Start the node with another "host", and invite again`,
+      `this node remembers "host ${host}", but this computer does not have that address now. ` +
+        'Start the node with another "host", and invite again',
     );
   });
   socket.close();

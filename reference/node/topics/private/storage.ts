@@ -86,7 +86,7 @@ export const createPrivateStorage = (options: PrivateStorageOptions) => {
   const rules = createRules(options.content, options.network);
   const registry = createRegistry(self, (opener) => trust.classOf(opener) === 'Isolated');
 
-  /** The names whose open topic takes no notes, because the operator has asked for a private one: see `Node.withhold`. */
+  /** The names whose open topic takes no notes, because the operator asked for a private one: see `Node.withhold`. */
   const withheld = new Set<Topic>();
 
   const restore = (key: string, { channel, isWithheld, topics }: Stored): void => {

@@ -2,6 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { WAITING_TOPIC } from '#contracts/joining.ts';
 import { eventLine } from '#reference/operations/events.ts';
+import { foundLane } from '#test/reference/node/access/lane.ts';
+import { run } from '#test/support/clusters.ts';
 import { signerOf } from '#test/support/village.ts';
 import { ANN, BEN, CLEO, street } from '../comparison/street.ts';
 
@@ -48,6 +50,27 @@ describe('a topic for all', () => {
       retention: { ...retention, recordsMax: 9 },
     });
   });
+
+  it.each([{}, { public: true }])(
+    'reaches a non-member who opens it with %j only while it is public',
+    async (words) => {
+      const EVE = 1;
+      const { cluster, at, ask, start, link } = foundLane('served', { nodes: 2, unlisted: 1 });
+      const countAfter = async (method: string, params: object) => {
+        expect((await ask(ANN, method, { topic, ...params })).ok).toBe(true);
+        await run(cluster, 20_000);
+        return at(EVE).said(topic).length;
+      };
+      await start(ANN, EVE);
+      await link(EVE, ANN);
+      await ask(EVE, 'gossip.open', { topic, ...words });
+      await countAfter('gossip.open', {});
+      expect(await countAfter('gossip.publish', { text: 'before' })).toBe(0);
+      expect(await countAfter('gossip.open', { public: true })).toBe(1);
+      await countAfter('gossip.open', { members: true });
+      expect(await countAfter('gossip.publish', { text: 'after' })).toBe(1);
+    },
+  );
 
   it.each([{ allowed: ['ben'] }, { minTrust: 'Partner' }, { scope: 'local' }])(
     'never replaces one with %j',
