@@ -300,9 +300,9 @@ export interface Node extends NodeCurrencies, NodeDelivery, NodeReplicas {
   /** Closes a topic. Returns false if the topic is not open, or is reserved, such as a ledger or the trust topic. */
   close(topic: Topic): boolean;
   /**
-   * Makes `publish` refuse a topic that is open for all members or the public as `topic_undecided`, until `open`
-   * succeeds or it is closed. The caller must call it if the operator could not open a private topic of that name,
-   * because the next note may be meant for that one. It lasts over a restart, and has no effect on any other topic.
+   * Makes `publish` refuse an open topic that has other readers as `topic_undecided`, until `open` succeeds or the
+   * topic is closed. The caller must call it if the operator could not open a different private topic of that name,
+   * because the next note may be meant for that one. It lasts over a restart.
    */
   withhold(topic: Topic): void;
   /** The private topics that other nodes opened for this node, and that this node has not opened. */

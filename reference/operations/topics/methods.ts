@@ -36,7 +36,7 @@ import {
   who,
   type MethodAnswer,
 } from '../shared/method.ts';
-import { membersOf, nameOf, personNamed } from '../shared/people.ts';
+import { nameOf, personNamed } from '../shared/people.ts';
 
 /** The most people that a request can name for a private topic. */
 const ALLOWED_MAX = 1_024;
@@ -207,9 +207,10 @@ const openerNamed = (node: Node, by: string): ReturnType<typeof who> => {
 const openedView = (node: Node, topic: TopicView) => {
   const { genesis } = node.network;
   const { access, scope, opener } = topic;
-  const members = membersOf(node);
   const readers = access.access === 'Private' && scope === 'network' ? access.allowed : [];
-  const unadmitted = readers.filter((did) => !members.has(did)).map((did) => nameOf(did, genesis));
+  const unadmitted = readers
+    .filter((did) => node.membership(did) !== 'member')
+    .map((did) => nameOf(did, genesis));
   const name = opener && nameOf(opener, genesis);
   return {
     topic: topic.topic,
@@ -262,6 +263,13 @@ const openAsAsked = async (node: Node, asked: Wish) => {
   return kept(node, ok(opened), `${topic} is open`);
 };
 
+/** Whether a wish that was refused as `topic_exists` asks for the private topic that is open. */
+const isRepeated = (node: Node, { by, scope }: Wish, { opener }: TopicView): boolean => {
+  if (by === undefined) return scope === 'network' && opener === node.did;
+  const meant = openerNamed(node, by);
+  return meant.ok && meant.value === opener;
+};
+
 const open = async (node: Node, asked: Wish) => {
   const refusal = notRunning(node);
   if (refusal) return refusal;
@@ -270,16 +278,22 @@ const open = async (node: Node, asked: Wish) => {
   const answer = await openAsAsked(node, asked);
   if (answer.ok || (asked.by === undefined && !isByRule(asked))) return answer;
   const other = openUnder(node, asked.topic);
-  if (!other || !isForAll(other) || isReserved(other.topic)) return answer;
+  if (!other || other.scope === 'local' || isReserved(other.topic)) return answer;
+  if (answer.status === 'topic_exists' && isRepeated(node, asked, other)) return answer;
   // The next note is probably meant for the private topic, so it must not go to the readers of this one.
   node.withhold(asked.topic);
   return { ...answer, reason: `${answer.reason}. ${withheldText(node, other)}` };
 };
 
 /** Says that a topic takes no notes after the refusal of a private one, and how the operator ends that. */
-const withheldText = (node: Node, topic: TopicView): string =>
-  `The ${topic.topic} that is open here is for: ${accessText(node, topic)}. ` +
-  `It takes no notes from you until you confirm it with ${openForAll(topic)}`;
+const withheldText = (node: Node, topic: TopicView): string => {
+  const { by } = openedView(node, topic);
+  const confirm = by === undefined ? openForAll(topic) : `"open ${topic.topic} by ${quoted(by)}"`;
+  return (
+    `The ${topic.topic} that is open here is for: ${accessText(node, topic)}. ` +
+    `It takes no notes from you until you confirm it with ${confirm}`
+  );
+};
 
 /** The refusal for a topic that is not open. It never advises the bare name, which may open it for all members. */
 export const unknownTopic = (node: Node, name: Topic): Refused<'topic_unknown'> => {

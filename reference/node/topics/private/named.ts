@@ -132,6 +132,10 @@ export const createNamed = (options: NamedOptions): NamedTopics => {
   /** Whether a name is open for all members, or for the public. */
   const isOpenForAll = (name: Topic): boolean => policies.of(name)?.scope === 'network';
 
+  /** Whether the operator has opened a topic of this name that other nodes read. */
+  const isShared = (name: Topic): boolean =>
+    registry.channel(name) !== undefined || (isOpenForAll(name) && policies.mayClose(name));
+
   /** Makes an open topic public or takes that back, and lets it take notes again. Returns false if nothing changes. */
   const reopen = (policy: TopicPolicy): boolean => {
     const { topic: name, isPublic } = policy;
@@ -156,6 +160,7 @@ export const createNamed = (options: NamedOptions): NamedTopics => {
     const isReplaced = isTaken && isByName && whose !== undefined;
     if (objection && !isReplaced) return objection;
     const channel = registry.channel(name);
+    if (channel && channel.opener === whose && withheld.has(name)) return accepted(undefined);
     const isChange = isOwn && channel?.opener === self && !isSameAccess(channel.access, access);
     if (channel && !isChange) return refused('topic_exists', `${name} is open already`);
     if (isOwn) return openForSome(policy);
@@ -171,16 +176,15 @@ export const createNamed = (options: NamedOptions): NamedTopics => {
     });
 
   const publish: Node['publish'] = async (name, text) => {
+    if (withheld.has(name) && isShared(name)) {
+      return refused(
+        'topic_undecided',
+        `you asked for a private ${name}, but another topic of that name is open here`,
+      );
+    }
     const channel = registry.channel(name);
     const [home] = registry.behind(name);
-    if (!channel || !home) {
-      return withheld.has(name) && isOpenForAll(name)
-        ? refused(
-            'topic_undecided',
-            `you asked for a private ${name}, but another topic of that name is open here`,
-          )
-        : publishNote(name, text);
-    }
+    if (!channel || !home) return publishNote(name, text);
     const outcome = await privateTopics.note(home.topic, text);
     const next = registry.channel(name);
     // A new topic may have replaced the home while the note waited. If the opener and the access rule are the same, the
@@ -204,7 +208,7 @@ export const createNamed = (options: NamedOptions): NamedTopics => {
       return privateTopics.leave(name) || openTopics.close(name);
     },
     withhold(name) {
-      if (isOpenForAll(name) && policies.mayClose(name)) privateTopics.withhold(name);
+      if (isShared(name)) privateTopics.withhold(name);
     },
     publish,
     said(name) {

@@ -134,6 +134,21 @@ describe('a private topic', () => {
     },
   );
 
+  it('that is refused keeps notes out of the private topic of another opener, but a repeated command does not', async () => {
+    const { open, publish, wait } = await board('two openers');
+    for (const index of [CLEO, ANN]) await open(index, { allowed: ['ben'] });
+    await wait(6_000);
+    for (let times = 0; times < 2; times++) await open(BEN, { by: 'cleo' });
+    await open(CLEO, { allowed: ['ben'] });
+    expect([(await publish(BEN)).ok, (await publish(CLEO)).ok]).toEqual([true, true]);
+    expect((await open(BEN, { by: 'ann' })).reason).toContain(
+      'confirm it with "open board:a by cleo"',
+    );
+    expect((await publish(BEN)).status).toBe('topic_undecided');
+    expect((await open(BEN, { by: 'cleo' })).ok).toBe(true);
+    expect((await publish(BEN)).ok).toBe(true);
+  });
+
   it('takes the note when the refused command succeeds, and no other opener does', async () => {
     const { open, publish, listed, wait } = await board('later');
     await open(BEN);
