@@ -173,7 +173,6 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     publishNote: statements.publish,
     queries,
     onBarred(topic, peer): void {
-      delivery.holdings.forget(peer, [topic]);
       if (replacedKeys.serves(topic, peer)) replacedKeys.offer(peer);
     },
     onRefused: (topic, peer): void => delivery.onRefused(topic, peer),
@@ -201,6 +200,7 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     gossips,
     ledger,
     council: steward,
+    trust,
     read: store.read,
     ownEnd: store.ownEnd,
     currencies: following.currencies,

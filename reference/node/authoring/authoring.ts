@@ -62,7 +62,7 @@ export interface AuthoringOptions {
   readonly ledger: Ledgers;
   readonly council: CouncilLayer;
   readonly membership: Node['membership'];
-  readonly trust: Pick<Trust, 'mayPublish'>;
+  readonly trust: Pick<Trust, 'mayPublish' | 'mayRead'>;
   readonly reconciliation: Pick<Reconciliation, 'summarise'>;
   readonly gossips: Gossips;
   readonly attestations: Pick<Attestations, 'objection' | 'body'>;
@@ -138,6 +138,7 @@ export const createAuthoring = (options: AuthoringOptions): Authoring => {
     host,
     peers,
     lengthOf: (topic) => gossips.get(topic)?.knowledge.clock().get(self) ?? 0,
+    mayRead: trust.mayRead,
     needsWitness: (topic) => topic === COUNCIL_TOPIC && council.chain.office.stewards.length > 1,
     isRecovering: guard.isRecovering,
     isClaimed: guard.isClaimed,

@@ -8,8 +8,8 @@
  * longer than `CATCHING_UP_MS_MAX`. So a Byzantine peer can delay a node, but cannot stop it.
  *
  * If no peer is connected, a payment is signed at once. A vote is not, if there are other stewards: one vote decides
- * nothing, and a second vote for the same certificate number does harm. So in the council's topic, at least one peer
- * must have answered, unless the owner has overruled the wait with the command `claim` since the start.
+ * nothing, and a second vote for the same certificate number does harm. So in the council's topic, at least one
+ * member must have answered, unless the owner has overruled the wait with the command `claim` since the start.
  */
 import { Fault } from '#contracts/faults.ts';
 import type { Cancel, Host } from '#contracts/host.ts';
@@ -30,7 +30,9 @@ export interface OwnChainOptions {
   readonly peers: () => readonly Did[];
   /** The length of this node's own chain in a topic. */
   readonly lengthOf: (topic: Topic) => number;
-  /** Whether at least one peer must have sent its digest. */
+  /** Whether a peer may read a topic. The digest of any other peer can make this node wait, but is no witness. */
+  readonly mayRead: (topic: Topic, peer: Did) => boolean;
+  /** Whether at least one reader must have sent its digest. */
   readonly needsWitness: (topic: Topic) => boolean;
   /** Whether the signing guard still waits for responses of peers (`signing-guard.ts`). */
   readonly isRecovering: (topic: Topic) => boolean;
@@ -41,7 +43,7 @@ export interface OwnChainOptions {
 export interface OwnChain {
   /** Takes note of a peer's digest. */
   onDigest(peer: Did, digest: Digest): void;
-  /** Whether a peer has sent its digest of the topic, or no digest is needed. */
+  /** Whether a reader has sent its digest of the topic, or no digest is needed. */
   isWitnessed(topic: Topic): boolean;
   /**
    * Calls `run` when there is nothing more to wait for. Usually that is at once if an earlier wait has succeeded, or if
@@ -62,7 +64,7 @@ interface Digests {
 }
 
 export const createOwnChain = (options: OwnChainOptions): OwnChain => {
-  const { self, host, peers, lengthOf, needsWitness, isRecovering, isClaimed } = options;
+  const { self, host, peers, lengthOf, mayRead, needsWitness, isRecovering, isClaimed } = options;
   const digests = new Map<Topic, Digests>();
   /** The `lost` callback of each waiting call, keyed by the function that cancels its timer. */
   const waiting = new Map<Cancel, (error: Error) => void>();
@@ -87,7 +89,11 @@ export const createOwnChain = (options: OwnChainOptions): OwnChain => {
   };
 
   const isWitnessed = (topic: Topic): boolean =>
-    digestsIn(topic).peers.size > 0 || !needsWitness(topic) || isClaimed();
+    !needsWitness(topic) ||
+    isClaimed() ||
+    digestsIn(topic)
+      .peers.values()
+      .some((peer) => mayRead(topic, peer));
 
   return {
     onDigest(peer, { topic, clock }) {

@@ -34,7 +34,7 @@ const BACK_OFF_MS_MAX = 3_200;
 export interface DeliveryOptions
   extends
     Pick<ConfirmationsOptions, 'self' | 'gossips' | 'council' | 'read' | 'ownEnd'>,
-    Pick<HoldingsOptions, 'content'> {
+    Pick<HoldingsOptions, 'content' | 'trust'> {
   readonly host: Pick<Host, 'after' | 'monotonic' | 'randomBytes' | 'store'>;
   readonly ledger: Pick<Ledger, 'isSettled' | 'disputes'>;
   readonly effectRunner: Pick<EffectRunner, 'perform' | 'write'>;
@@ -92,6 +92,7 @@ export const createDelivery = (options: DeliveryOptions): Delivery => {
     self,
     content,
     gossips,
+    trust: options.trust,
     confirmations,
     monotonic: host.monotonic,
     read,

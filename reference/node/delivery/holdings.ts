@@ -10,6 +10,7 @@ import type { Content } from '#contracts/content.ts';
 import type { Host } from '#contracts/host.ts';
 import type { Did, RecordId, Topic } from '#contracts/identifiers.ts';
 import { BATCH_MAX, type Digest, type Response, type TopicMessage } from '#contracts/messages.ts';
+import type { Trust } from '#contracts/trust.ts';
 import { isPartial } from '#reference/layers/shared/partial-digest.ts';
 import type { RecordStore } from '../durable/record-store.ts';
 import { gossipOf, type Gossips } from '../topics/gossips.ts';
@@ -43,6 +44,7 @@ export interface HoldingsOptions {
   readonly self: Did;
   readonly content: Pick<Content, 'hash'>;
   readonly gossips: Gossips;
+  readonly trust: Pick<Trust, 'mayRead'>;
   readonly confirmations: Pick<Confirmations, 'confirm' | 'tipsNotShown'>;
   readonly monotonic: Host['monotonic'];
   readonly read: RecordStore['read'];
@@ -63,7 +65,7 @@ export interface Holdings {
    * returns its holdings.
    */
   forget(peer: Did, topics?: readonly Topic[]): void;
-  /** The holdings in open topics. */
+  /** The holdings in open topics, of the peers that may read them. */
   all(): readonly Holding[];
   /** The holding of a peer, or the one that it had when its last connection ended. */
   last(peer: Did, topic: Topic): Holding | undefined;
@@ -79,7 +81,7 @@ export interface Holdings {
 }
 
 export const createHoldings = (options: HoldingsOptions): Holdings => {
-  const { self, content, gossips, confirmations, read, send } = options;
+  const { self, content, gossips, trust, confirmations, read, send } = options;
   const byPeer = new Map<Did, Map<Topic, Holding>>();
   const departed = new Map<Did, Map<Topic, Holding>>();
 
@@ -155,7 +157,7 @@ export const createHoldings = (options: HoldingsOptions): Holdings => {
     all: () =>
       [...byPeer.values()]
         .flatMap((topics) => [...topics.values()])
-        .filter(({ topic }) => gossips.has(topic)),
+        .filter(({ topic, peer }) => gossips.has(topic) && trust.mayRead(topic, peer)),
     last: (peer, topic) => (byPeer.get(peer) ?? departed.get(peer))?.get(topic),
     holds: (holding, id) => holding.probed.get(id) === 'held' || holding.tips?.has(id) === true,
     clockOf({ digest, probed }) {

@@ -115,6 +115,7 @@ export const createPeers = (options: PeersOptions): Peers => {
       ownChain.onDigest(peer, digest);
       guard.onDigest(peer, digest);
     },
+    onHeld: ownChain.onDigest,
     onRecoveryResponse: guard.onRecoveryResponse,
     afterRemoteEffects(peer, effects) {
       conductReports.afterRemoteEffects(peer, effects);

@@ -69,7 +69,7 @@ export const createSigning = (options: SigningOptions): Signing => {
         : refused(
             'council_unheard',
             'this node must first get the earlier votes of this steward from a peer, so that it never votes twice. ' +
-              `Link it with a peer, then try again. If no peer is left: "${commandLines.claimHome}"`,
+              `Link it with a member, then try again. If no peer is left: "${commandLines.claimHome}"`,
           ))
     );
   };

@@ -4,7 +4,7 @@ import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import { requestToJoin } from '#reference/operations/joining/requests.ts';
 import { TOPIC } from '#reference/sim/cluster.ts';
 import { grantFor } from '#reference/sim/founding.ts';
-import { run } from '#test/support/clusters.ts';
+import { answerOf, run } from '#test/support/clusters.ts';
 import { foundLane } from './lane.ts';
 
 const [ANN, BEN, OTTO, PIA] = [0, 1, 2, 3];
@@ -88,6 +88,24 @@ describe('a founder who has missed an admission', () => {
 });
 
 describe('a member', () => {
+  it('pays at once beside a newcomer, but as one of two stewards does not take her for a witness', async () => {
+    const { cluster, at, didOf, start, link } = foundLane('witness', {
+      nodes: 3,
+      stewards: 2,
+      unlisted: 1,
+    });
+    const NEW = 2;
+    await start(ANN, NEW);
+    await link(NEW, ANN);
+    const beganMs = cluster.scheduler.now();
+    await answerOf(cluster, at(ANN).pay({ currency: 'hours', to: didOf(BEN), amount: 1n }));
+    expect(cluster.scheduler.now() - beganMs).toBeLessThan(500);
+    const grant = { kind: 'grant', grants: [grantFor(didOf(NEW))] };
+    expect((await answerOf(cluster, at(ANN).council.propose(grant))).status).toBe(
+      'council_unheard',
+    );
+  });
+
   it('is not up to date with a peer that is no member', async () => {
     const { cluster, start, link, ask } = await grownLane('only a newcomer');
     cluster.crash(ANN);

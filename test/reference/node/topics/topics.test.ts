@@ -81,6 +81,7 @@ const listeningTo = () => {
     afterRemoteEffects: () => {},
     onRecoveryResponse: (_peer, message) => message,
     onDigest: () => undefined,
+    onHeld: () => undefined,
   });
   return { topics: { ...topics, received }, heard, messages, counted, performed, said };
 };
