@@ -81,15 +81,23 @@ export const recordsOf = (place: NodePlace): SignedRecord[] =>
 export const claimsOf = (place: NodePlace): Json[] =>
   [...place.exported(TOPIC)].map((line) => JSON.parse(line) as Json);
 
-export const allAgree = (cluster: Cluster): boolean =>
+const agree = (places: readonly NodePlace[]): boolean =>
   new Set(
-    cluster.places.map((place) =>
+    places.map((place) =>
       nodeOf(place)
         .topics()
         .map(({ fingerprint }) => fingerprint)
         .join(),
     ),
   ).size === 1;
+
+export const allAgree = ({ places }: Cluster): boolean => agree(places);
+
+/** The places whose keys the first node knows as members. The others get no records. */
+export const membersIn = ({ places }: Cluster): readonly NodePlace[] =>
+  places.filter(({ did }) => nodeOf(places[0]).membership(did) === 'member');
+
+export const membersAgree = (cluster: Cluster): boolean => agree(membersIn(cluster));
 
 /**
  * The disk of a node that is down loses records of topics that forget: all, as in a home of 5a07bab, which stored

@@ -5,7 +5,7 @@ import type { Node } from '#contracts/node.ts';
 import { noticeOf } from '#reference/layers/council/notices.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { TOPIC, type Cluster, type NodePlace } from '#reference/sim/cluster.ts';
-import { answerOf, nodeOf, runUntil } from './clusters.ts';
+import { answerOf, membersIn, nodeOf, runUntil } from './clusters.ts';
 
 export const EUR = ledgerTopic('eur');
 
@@ -36,13 +36,13 @@ export const eurFor = (accounts: readonly Did[]): readonly Decision[] => [
   },
 ];
 
-/** The steward decides, and every running node accepts it. */
+/** The steward decides, and the running node of every member accepts it. */
 export const decide = async (cluster: Cluster, decision: Decision): Promise<void> => {
   const steward = nodeOf(cluster.places[0]);
   await answerOf(cluster, decideAlone(steward, decision));
   const { certified } = steward.council.view();
   const isEverywhere = () =>
-    cluster.places.every(({ node }) => !node || node.council.view().accepted >= certified);
+    membersIn(cluster).every(({ node }) => !node || node.council.view().accepted >= certified);
   if ((await runUntil(cluster, isEverywhere)) === undefined) throw new Error('not accepted');
 };
 

@@ -4,7 +4,14 @@ import { referenceLayers } from '#reference/layers/layers.ts';
 import { runMethod } from '#reference/operations/methods.ts';
 import { createOverview } from '#reference/operations/overview/overview.ts';
 import { TOPIC } from '#reference/sim/cluster.ts';
-import { allAgree, answerOf, nodeOf, run, runUntil, startCluster } from '#test/support/clusters.ts';
+import {
+  membersAgree,
+  answerOf,
+  nodeOf,
+  run,
+  runUntil,
+  startCluster,
+} from '#test/support/clusters.ts';
 
 /** ann is a steward, and ben too if there are two. The sixth key is no member. */
 export const village = async (stewards = 1) => {
@@ -16,7 +23,7 @@ export const village = async (stewards = 1) => {
   await run(cluster, 3_000);
   const agree = async () => {
     await run(cluster, 1_000);
-    await runUntil(cluster, () => allAgree(cluster));
+    await runUntil(cluster, () => membersAgree(cluster));
   };
   const ask = (node, method, params = {}) => answerOf(cluster, runMethod(node, method, params));
   const must = async (node, method, params = {}) => {

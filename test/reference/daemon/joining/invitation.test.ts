@@ -91,7 +91,7 @@ it('invite prints one word, the same each time, and says what it gives away', as
   await inProcess('init', 'network', 'lane', 'data', ann);
   const { out, err } = await inProcess('invite', 'data', ann);
   expect(out).toMatch(/^[a-z0-9]{100,1500}\n$/);
-  expect(err).toMatch(/no key and gives no credit.*read the books.*for good/);
+  expect(err).toMatch(/shows the founding members.*no key.*no payment until a steward admits/);
   expect((await inProcess('invite', 'data', ann)).out).toBe(out);
   await inProcess('join', out, 'data', ben);
   expect(readFileSync(join(ben, 'network.json'))).toEqual(readFileSync(join(ann, 'network.json')));

@@ -6,6 +6,7 @@ import { referenceLayers } from '#reference/layers/layers.ts';
 import { createNode } from '#reference/node/node.ts';
 import { networkOf } from '#reference/node/genesis.ts';
 import { TOPIC } from '#reference/sim/cluster.ts';
+import { answerOf } from '#test/support/clusters.ts';
 import { councilRecord } from '#test/support/council-records.ts';
 import { addEur, EUR } from '#test/support/currencies.ts';
 import { createAuthors } from '#test/support/many-authors.ts';
@@ -146,8 +147,10 @@ describe('not subscribed', () => {
     expect(findings).toMatchObject([{ reason: expect.stringContaining('hides the entries') }]);
   });
 
-  it('is named for a stranger who asks for more topics than the class allows', async () => {
-    const { compare, must } = await street('full', { unlisted: 1 }, 2);
+  it('is named for two who ask each other for more topics than the class allows', async () => {
+    const { at, cluster, compare, did, must } = await street('full', { unlisted: 1 }, 2);
+    // A subscription in one direction would be enough to bring ben the note.
+    await answerOf(cluster, at(BEN).attest(did(ANN), 0, 30));
     for (let number = 0; number < 12; number += 1) {
       for (const index of [ANN, BEN]) await must(index, 'gossip.open', { topic: `a:${number}` });
     }

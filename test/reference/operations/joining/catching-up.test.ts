@@ -41,23 +41,29 @@ const afterFourElections = async (seed: string, { isAdmitted = false, payments =
     await answerOf(cluster, at(steward).attest(at(0).did, 0.5, 30));
   }
   const { did } = cluster.places[LATE]!;
-  if (isAdmitted) await decide(4, { kind: 'grant', grants: [grantFor(did)] });
+  const admit = () => decide(4, { kind: 'grant', grants: [grantFor(did)] });
+  if (isAdmitted) await admit();
   await run(cluster, 2_000);
   const faults = () =>
     [0, LATE].flatMap((index) => FAULTS.filter((fault) => at(index).counters().has(fault)));
-  return { cluster, at, faults };
+  return { cluster, at, admit, faults };
 };
 
 describe('a late newcomer', () => {
   it.each([
-    ['a stranger', {}],
-    ['a stranger to a ledger of several pulls', { payments: 50 }],
+    ['admitted while it waits', {}],
+    ['admitted while it waits for a ledger of several pulls', { payments: 50 }],
     ['admitted before its first start', { isAdmitted: true }],
   ])('catches up with four elections before `sync` gives up: %s', async (seed, options) => {
-    const { cluster, at, faults } = await afterFourElections(seed, options);
+    const { cluster, at, admit, faults } = await afterFourElections(seed, options);
     await cluster.start(LATE);
     await answerOf(cluster, requestToJoin(at(LATE), 'pia'));
-    expect(await answerOf(cluster, at(LATE).sync(15_000))).toMatchObject({ isComplete: true });
+    const sync = () => answerOf(cluster, at(LATE).sync(15_000));
+    if (!options.isAdmitted) {
+      expect(await sync()).toMatchObject({ isComplete: false, refusing: [at(0).did] });
+      await admit();
+    }
+    expect(await sync()).toMatchObject({ isComplete: true });
     expect(at(LATE).council.view().accepted).toBe(at(0).council.view().accepted);
     expect(at(LATE).balances(TOPIC)).toEqual(at(0).balances(TOPIC));
     await run(cluster, 10_000);

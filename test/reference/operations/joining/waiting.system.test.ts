@@ -228,7 +228,7 @@ it('a flood fills the list, but blocks neither a DID, nor a later request, nor a
   await run(cluster, 90_000, 1_000);
   expect(limit(2)).toBe(10_000n);
   expect(flags()).toHaveProperty('late');
-  for (const index of [ann, ben, 2, 3]) {
-    expect(await answerOf(cluster, at(index).sync(15_000))).toMatchObject({ isComplete: true });
-  }
+  const sync = (index: number) => answerOf(cluster, at(index).sync(15_000));
+  for (const index of [ann, ben, 2]) expect(await sync(index)).toMatchObject({ isComplete: true });
+  expect(await sync(3)).toMatchObject({ isComplete: false, refusing: [at(ben).did] });
 });
