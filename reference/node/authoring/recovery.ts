@@ -7,7 +7,7 @@
  * signed nothing in a topic, it is enough that a peer has the same records as this node.
  *
  * Only the answer of a _witness_ counts: a member that can know what the key has signed (`witnesses.ts`). In a topic
- * without any records, the answer of every peer counts.
+ * without any records, the answer of every member counts.
  */
 import type { Host } from '#contracts/host.ts';
 import type { Did, Json, RecordId, Topic } from '#contracts/identifiers.ts';

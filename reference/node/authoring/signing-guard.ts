@@ -87,6 +87,8 @@ export interface SigningGuard {
   isRecovering(topic: Topic): boolean;
   /** Continues the recovery with a peer's digest. */
   onDigest(peer: Did, digest: Digest): void;
+  /** Reports why a connected peer does not end the wait. */
+  explain(peer: Did, topic: Topic): void;
   /** Returns the message that the caller must pass to gossip. A response to the recovery becomes an Announce. */
   onRecoveryResponse(peer: Did, message: TopicMessage): TopicMessage;
   /**
@@ -196,7 +198,6 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
     emit({ event: 'signing', status: reported, reason });
   };
 
-  /** Reports why a connected peer does not end the wait. */
   const explain = (peer: Did, topic: Topic): void => {
     if (reported !== 'home_copied' || witnesses.has(peer, topic)) return;
     const reason = reasonFor(reported);
@@ -288,6 +289,7 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
       review();
       explain(peer, digest.topic);
     },
+    explain,
     onRecoveryResponse(peer, message) {
       if (!isSettled() && message.type !== 'digest') witnesses.observe(peer, message);
       return recovery.onResponse(peer, message);

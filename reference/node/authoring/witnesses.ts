@@ -24,11 +24,6 @@ import { gossipOf, type Gossips } from '../topics/gossips.ts';
 import { isDurable } from '../topics/policies.ts';
 
 const STORE_KEY = 'recovery/witnesses';
-/**
- * The maximum number of stale peers that are remembered although they are not members. A certificate may still admit
- * them. The oldest is forgotten first.
- */
-const STRANGERS_MAX = 256;
 
 /** For each topic, the version vector that a witness must have reached. */
 type Clocks = { readonly [topic: Topic]: Digest['clock'] };
@@ -140,8 +135,6 @@ export const createWitnesses = (options: WitnessesOptions): Witnesses => {
   const markStale = (peer: Did): void => {
     if (stale.has(peer)) return;
     stale.add(peer);
-    const strangers = [...stale].filter((did) => !members().has(did));
-    for (const did of strangers.slice(0, -STRANGERS_MAX)) stale.delete(did);
     save();
   };
 

@@ -68,7 +68,7 @@ export interface PeersOptions {
   readonly clocks: Pick<Clocks, 'onNonce'>;
   readonly guard: Pick<
     SigningGuard,
-    'onDigest' | 'onRecoveryResponse' | 'afterRemoteEffects' | 'onDuplicateKey'
+    'onDigest' | 'explain' | 'onRecoveryResponse' | 'afterRemoteEffects' | 'onDuplicateKey'
   >;
   readonly ownChain: Pick<OwnChain, 'onDigest'>;
   readonly topicPeers: TopicPeers;
@@ -115,6 +115,7 @@ export const createPeers = (options: PeersOptions): Peers => {
       ownChain.onDigest(peer, digest);
       guard.onDigest(peer, digest);
     },
+    onHeldDigest: guard.explain,
     onRecoveryResponse: guard.onRecoveryResponse,
     afterRemoteEffects(peer, effects) {
       conductReports.afterRemoteEffects(peer, effects);

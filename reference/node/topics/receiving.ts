@@ -67,6 +67,8 @@ export interface ReceivingOptions {
   readonly holdings?: Pick<Holdings, 'take' | 'review' | 'forget'>;
   /** Called when a peer that may read a topic has sent its digest. */
   readonly onDigest: (peer: Did, digest: Digest) => void;
+  /** Called when a peer that may not read a topic has sent its digest. */
+  readonly onHeldDigest?: (peer: Did, topic: Topic) => void;
 }
 
 /** Handles a message from a peer. Drops it if the peer is not connected. */
@@ -134,7 +136,10 @@ export const createReceiving = (options: ReceivingOptions): Receive => {
   /** Takes the records that any peer sends. The digest of a non-reader proves nothing about the members' records. */
   const fromNonReader = (peer: Did, message: TopicMessage): void => {
     if (isRequest(message)) return replacedKeys.answer(peer, message);
-    if (message.type === 'digest') heldDigests.hold(peer, message);
+    if (message.type === 'digest') {
+      heldDigests.hold(peer, message);
+      options.onHeldDigest?.(peer, message.topic);
+    }
     if (message.type !== 'digest' || isPulledFromAnybody(message.topic)) pass(peer, message);
   };
 
