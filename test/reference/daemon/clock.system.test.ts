@@ -11,7 +11,16 @@ import { startDaemon } from '#reference/daemon/daemon.ts';
 import { homeAt } from '#reference/daemon/home/home.ts';
 import { callNode, readControl } from '#reference/daemon/serving/client.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
-import { cleanUp, inProcess, launch, MAIN, ROOT, temporary, until } from '#test/support/command.ts';
+import {
+  cleanUp,
+  inProcess,
+  launch,
+  MAIN,
+  resultOf,
+  ROOT,
+  temporary,
+  until,
+} from '#test/support/command.ts';
 
 const closers: (() => Promise<unknown>)[] = [];
 afterAll(async () => {
@@ -29,8 +38,8 @@ const runPair = async (aheadMs: number, settings: { readonly [name: string]: num
   const clock = join(root, 'clock');
   const setClock = (ms: number): void => writeFileSync(clock, String(ms));
   setClock(aheadMs);
-  await inProcess('init', 'network', 'coop', 'data', hers);
-  await inProcess('init', 'data', his);
+  const { did } = resultOf(await inProcess('init', 'data', his, 'json'));
+  await inProcess('init', 'network', 'coop', 'members', `bob=${did}`, 'data', hers);
   await inProcess('join', join(hers, 'network.json'), 'data', his);
 
   const words = ['node', 'start', 'alone', 'host', '127.0.0.1', 'data', hers];

@@ -83,8 +83,9 @@ const daemon = async (directory: string, ...words: readonly string[]): Promise<R
 beforeAll(async () => {
   const root = temporary();
   const [hers, his] = [join(root, 'alice'), join(root, 'bob')];
-  resultOf(await inProcess('init', 'network', 'coop', 'data', hers, 'json'));
-  resultOf(await inProcess('init', 'data', his, 'json'));
+  const { did } = resultOf(await inProcess('init', 'data', his, 'json'));
+  const words = ['network', 'coop', 'members', `bob=${did}`];
+  resultOf(await inProcess('init', ...words, 'data', hers, 'json'));
   resultOf(await inProcess('join', join(hers, 'network.json'), 'data', his, 'json'));
   const { id } = await readHomeNetwork(homeAt(hers));
   network = id;

@@ -160,13 +160,17 @@ describe('a newcomer', () => {
     return { ann, invitation, home: join(temporary(), 'till') };
   };
 
-  it('joins by an invitation, gets the books by sync, and is admitted', async () => {
+  it('joins by an invitation, is admitted, and only then gets the books by sync', async () => {
     const { ann, invitation, home } = await invited();
     await ann.ask('ledger.pay', { to: 'ben', amount: '2' });
     const { did, peers, transport } = await joinNetwork(home, invitation);
     const till = await start(home, { peers, transport, wishedName: 'till' });
-    expect(await till.ask('network.sync', { timeoutMs: 60_000 })).toMatchObject({ peers: ['ann'] });
-    expect(await balanceOf(till, 'ben')).toBe('+2.00');
+    const sync = () => till.ask('network.sync', { timeoutMs: 60_000 });
+    await expect(sync()).rejects.toMatchObject({ code: 'sync_incomplete' });
+    expect(await till.ask('ledger.balance')).toMatchObject({
+      accounts: [],
+      notServed: expect.stringContaining('waits for admission'),
+    });
 
     const { fingerprint } = (await till.ask('network.status')).newcomer;
     await expect
@@ -174,7 +178,8 @@ describe('a newcomer', () => {
       .toMatchObject({ waiting: [{ did, fingerprint, name: 'till' }] });
     await ann.ask('council.propose', { kind: 'newcomers', fingerprints: [fingerprint] });
     await ann.ask('ledger.pay', { to: 'till', amount: '3' });
-    await till.ask('network.sync', { timeoutMs: 60_000 });
+    expect(await sync()).toMatchObject({ peers: ['ann'] });
+    expect(await balanceOf(till, 'ben')).toBe('+2.00');
     expect((await till.ask('ledger.feed')).items).toMatchObject([{ to: 'till', change: '+3.00' }]);
   });
 

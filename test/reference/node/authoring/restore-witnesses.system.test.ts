@@ -7,7 +7,7 @@ import { referenceLayers } from '#reference/layers/layers.ts';
 import { runMethod } from '#reference/operations/methods.ts';
 import { CURRENCY, TOPIC } from '#reference/sim/cluster.ts';
 import { keyOf } from '#reference/sim/founding.ts';
-import { answerOf, nodeOf, recordsOf, run } from '#test/support/clusters.ts';
+import { answerOf, claimsOf, nodeOf, recordsOf, run } from '#test/support/clusters.ts';
 import { startMixed, type MixedOptions } from '#test/support/mixed.ts';
 
 /** Ines is the steward, Otto is restored, Mia is a member, and the guest is none. */
@@ -67,7 +67,7 @@ test.each([
   const { cluster, at, meet, pay, loseOne, held, reason, reported } = await cooperative();
   await loseOne(first);
   await meet(OTTO, peer);
-  expect([held(peer), await pay()]).toEqual([1, 'home_copied']);
+  expect([held(peer), await pay()]).toEqual([peer === GUEST ? 0 : 1, 'home_copied']);
   expect(reason()).toMatch(why);
   expect(reported).toEqual([expect.stringMatching(/ines or mia.*claim anyway/), reason()]);
   for (const restarted of [peer, OTTO]) {
@@ -108,15 +108,16 @@ test('a member that lacked one own record stays stale after it has met a third n
 });
 
 test('a stranger with all records does not count, and raises no demand on members', async () => {
-  const { meet, pay, backup, held } = await cooperative();
+  const { cluster, places, at, meet, pay, backup, held } = await cooperative();
   await meet(OTTO, MIA);
   await pay();
   const restore = backup();
   await meet(OTTO, GUEST);
   await pay();
+  await answerOf(cluster, at(GUEST).imported(TOPIC, claimsOf(places[OTTO]!)));
   restore();
   await meet(OTTO, GUEST);
-  expect([held(OTTO), await pay()]).toEqual([2, 'home_copied']);
+  expect([held(GUEST), held(OTTO), await pay()]).toEqual([2, 1, 'home_copied']);
   await meet(OTTO, MIA);
   expect(await pay()).toBe('paid');
 });
@@ -139,12 +140,14 @@ test.each(Object.keys(admissions))('a member by a later %s counts', async (how) 
   expect([reason(), await pay()]).toEqual([undefined, 'paid']);
 });
 
-test('without any records, a stranger ends the wait', async () => {
+test('without any records, any member ends the wait, but no stranger', async () => {
   const { meet, backup, reason } = await cooperative();
   backup()();
   await meet(OTTO);
   expect(reason()).toBeDefined();
   await meet(OTTO, GUEST);
+  expect(reason()).toBeDefined();
+  await meet(OTTO, MIA);
   expect(reason()).toBeUndefined();
 });
 

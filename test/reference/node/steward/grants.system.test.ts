@@ -9,6 +9,8 @@ import type { SignedRecord } from '#contracts/records.ts';
 import { CURRENCY, TOPIC, type Cluster, type NodePlace } from '#reference/sim/cluster.ts';
 import {
   allAgree,
+  answerOf,
+  claimsOf,
   exportOf,
   nodeOf,
   problemsOf,
@@ -203,6 +205,8 @@ describe('a grant', () => {
     ];
     await run(cluster, 1_000);
     await payBy(cluster, anna, dana, 100n);
+    // Her node gets no payment before she is admitted, so she reads it from a file.
+    await answerOf(cluster, nodeOf(dana).imported(TOPIC, claimsOf(anna)));
     await run(cluster, 2_000);
     const backup = dana.disk.copy();
     await decide(cluster, cluster.places.slice(0, 3), leaseFor(dana, 500));

@@ -8,13 +8,15 @@ import { run, startCluster } from '#test/support/clusters.ts';
 import { ann, ben, cleo, dan, names, over, start } from '#test/support/stewards.ts';
 import { itSampled } from '#test/support/variants.ts';
 
-const laptops = async (seed: string, stewards: number) => {
-  const council = await start(seed, stewards + 1, stewards);
+/** The last member pays. Only the node of the first member who is no steward keeps running. */
+const laptops = async (seed: string, stewards: number, members = 1) => {
+  const council = await start(seed, stewards + members, stewards);
   const { cluster, at } = council;
-  cluster.pay(stewards, ann, 5n);
+  const payer = cluster.places.at(-1)!;
+  cluster.pay(payer.index, ann, 5n);
   await run(cluster, 2_000);
-  for (let steward = 0; steward < stewards; steward++) cluster.crash(steward);
-  return { ...council, relay: at(stewards), quorum: cluster.cooperative.genesis.quorum };
+  for (const { index } of cluster.places) if (index !== stewards) cluster.crash(index);
+  return { ...council, payer, relay: at(stewards), quorum: cluster.cooperative.genesis.quorum };
 };
 
 const account = createSigner(new Uint8Array(32).fill(7)).did;
@@ -26,8 +28,8 @@ test.each([
 ])('%s takes as many starts as the manual says', async (what, certificates, wishFor) => {
   const counts = [];
   for (const stewards of [3, 4]) {
-    const { relay, quorum, session, propose, vote } = await laptops(what, stewards);
-    const id = await session(ann, () => propose(ann, wishFor(names[stewards]!)));
+    const { payer, relay, quorum, session, propose, vote } = await laptops(what, stewards, 2);
+    const id = await session(ann, () => propose(ann, wishFor(payer.did)));
     let starts = 1;
     for (; relay.council.view().accepted < certificates && starts < 50; starts++) {
       await session(starts % quorum, async () => starts < quorum && vote(starts, id));

@@ -9,8 +9,9 @@ import { referenceLayers } from '#reference/layers/layers.ts';
 import { runMethod } from '#reference/operations/methods.ts';
 import { TOPIC, type Cluster, type NodePlace } from '#reference/sim/cluster.ts';
 import {
-  allAgree,
   answerOf,
+  membersAgree,
+  membersIn,
   nodeOf,
   problemsOf,
   recordsOf,
@@ -31,7 +32,7 @@ const village = async (seed: string) => {
   const cluster = await startCluster(seed, 6, { stewards: STEWARDS, newcomers: 1 });
   await run(cluster, 1_000);
   cluster.pay(0, 4, 5_000n);
-  await runUntil(cluster, () => allAgree(cluster) && cluster.acknowledged.size === 1);
+  await runUntil(cluster, () => membersAgree(cluster) && cluster.acknowledged.size === 1);
   return { cluster, places: cluster.places as Six };
 };
 
@@ -80,10 +81,10 @@ const payByCopy = (cluster: Cluster, { did, signer }: NodePlace, to: NodePlace, 
 };
 
 const expectAlike = (cluster: Cluster): void => {
-  for (const place of cluster.places) {
+  for (const place of membersIn(cluster)) {
     expect(place.balances(TOPIC)).toEqual(cluster.places[0]!.balances(TOPIC));
-    expect(problemsOf(place)).toEqual([]);
   }
+  for (const place of cluster.places) expect(problemsOf(place)).toEqual([]);
 };
 
 describe('a replaced key', () => {
@@ -93,7 +94,7 @@ describe('a replaced key', () => {
     const { balance, limit } = nodeOf(anna).credit(TOPIC, old.did);
     expect(balance).toBe(5_000n);
     await replace(cluster, old, by);
-    expect(await runUntil(cluster, () => cluster.places.every(isDone))).toBeDefined();
+    expect(await runUntil(cluster, () => membersIn(cluster).every(isDone))).toBeDefined();
     expect(anna.balances(TOPIC).get(old.did)).toBe(0n);
     expect(anna.balances(TOPIC).get(by.did)).toBe(5_000n);
     expect(nodeOf(by).credit(TOPIC, by.did)).toEqual({ balance: 0n, limit: balance + limit });
@@ -132,7 +133,7 @@ describe('a replaced key', () => {
       status: 'over_limit',
     });
     expect(await payBy(cluster, by, anna, balance + limit)).toMatchObject({ ok: true });
-    await runUntil(cluster, () => allAgree(cluster));
+    await runUntil(cluster, () => membersAgree(cluster));
     expect(anna.balances(TOPIC).get(by.did)).toBe(-limit);
     expectAlike(cluster);
   });
@@ -143,7 +144,7 @@ describe('a replaced key', () => {
     await replace(cluster, old, by, [1, 2, 3]);
     await runUntil(cluster, () => nodeOf(ben).council.replacements().length === 1);
     cluster.crash(0);
-    const others = places.slice(1);
+    const others = places.slice(1).filter((place) => place !== old);
     // Two nodes restart in turn, so each step finds another steward's node that was just started.
     for (const index of [1, 2]) {
       const before = nodeOf(places[3]).council.view().accepted;
@@ -153,7 +154,7 @@ describe('a replaced key', () => {
     }
     expect(await runUntil(cluster, () => others.every(isDone), 600_000)).toBeDefined();
     await cluster.start(0);
-    await runUntil(cluster, () => allAgree(cluster) && isDone(anna));
+    await runUntil(cluster, () => membersAgree(cluster) && isDone(anna));
     expect(anna.balances(TOPIC).get(by.did)).toBe(5_000n);
     // The notice is followed by one checkpoint, one ruling and one grant.
     expect(
@@ -168,17 +169,20 @@ describe('a replaced key', () => {
     const { cluster, places } = await village('second claim');
     const [anna, ben, , dan, old, by] = places;
     await replace(cluster, old, by);
-    await runUntil(cluster, () => cluster.places.every(isDone));
+    await runUntil(cluster, () => membersIn(cluster).every(isDone));
     expect(await replace(cluster, old, dan)).toMatchObject({ status: 'decision_invalid' });
     expect(await replace(cluster, by, old)).toMatchObject({ status: 'decision_invalid' });
     // The old key had signed something that nobody had heard of, and ben did not know of the notice.
     expect(await payByCopy(cluster, old, anna, 700n)).toMatchObject({ taken: 1 });
     expect(await payBy(cluster, ben, old, 1_000n)).toMatchObject({ ok: true });
-    await runUntil(cluster, () => allAgree(cluster));
+    await runUntil(cluster, () => membersAgree(cluster));
     await run(cluster, 60_000);
     expect(anna.balances(TOPIC).get(old.did)).toBe(300n);
     await replace(cluster, old, by);
-    await runUntil(cluster, () => anna.balances(TOPIC).get(old.did) === 0n && places.every(isDone));
+    await runUntil(
+      cluster,
+      () => anna.balances(TOPIC).get(old.did) === 0n && membersIn(cluster).every(isDone),
+    );
     expect(anna.balances(TOPIC).get(by.did)).toBe(5_300n);
     expectAlike(cluster);
   });
@@ -188,9 +192,9 @@ describe('a replaced key', () => {
     const [anna, , , , old, by] = cluster.places as Six;
     await run(cluster, 1_000);
     await replace(cluster, old, by);
-    await runUntil(cluster, () => cluster.places.every(isDone));
+    await runUntil(cluster, () => membersIn(cluster).every(isDone));
     expect(await payByCopy(cluster, old, anna, 700n)).toMatchObject({ taken: 1 });
-    await runUntil(cluster, () => allAgree(cluster));
+    await runUntil(cluster, () => membersAgree(cluster));
     const checkpoint = nodeOf(anna).council.checkpoint([]);
     if (!checkpoint.ok) throw new Error(checkpoint.reason);
     await answerOf(cluster, decideAlone(nodeOf(anna), checkpoint.value));
@@ -206,13 +210,13 @@ describe('a replaced key', () => {
     const credit = { currency: 'eur', baseline: 10_000, cap: 10_000 };
     await announce(cluster, { currency: { name: 'eur', decimals: 2 }, credit });
     const limitOf = (place: NodePlace, { did }: NodePlace) => nodeOf(place).credit(EUR, did).limit;
-    await runUntil(cluster, () => places.every((place) => limitOf(place, anna) > 0n));
+    await runUntil(cluster, () => membersIn(cluster).every((place) => limitOf(place, anna) > 0n));
     await answerOf(cluster, nodeOf(dan).follow('eur', false));
     expect(await payEur(cluster, anna, old, 500n)).toMatchObject({ ok: true });
     await runUntil(cluster, () => nodeOf(places[1]).balances(EUR).get(old.did) === 500n);
 
     await replace(cluster, old, by);
-    const following = places.filter((place) => place !== dan);
+    const following = places.filter((place) => place !== dan && place !== old);
     let abstention: string | undefined;
     const isMoved = (): boolean => {
       abstention ??= nodeOf(dan)
@@ -234,7 +238,7 @@ describe('a replaced key', () => {
     const { cluster, places } = await village('stolen key');
     const [anna, ben, , , old, by] = places;
     await answerOf(cluster, nodeOf(old).freeze());
-    await runUntil(cluster, () => allAgree(cluster));
+    await runUntil(cluster, () => membersAgree(cluster));
     const twins = recordsOf(anna).filter(({ author }) => author === old.did);
     expect(twins).toHaveLength(2);
     cluster.crash(4);
@@ -243,7 +247,7 @@ describe('a replaced key', () => {
     thief.tell(anna, [{ type: 'announce', topic: TOPIC, records: stolen.map(asJson), ids: [] }]);
     const others = places.filter((place) => place !== old);
     const heard = (place: NodePlace) => recordsOf(place).some(({ id }) => id === stolen[0]!.id);
-    expect(await runUntil(cluster, () => others.every(heard))).toBeDefined();
+    expect(await runUntil(cluster, () => membersIn(cluster).every(heard))).toBeDefined();
     expect(anna.balances(TOPIC).get(old.did)).toBe(5_000n);
     await replace(cluster, old, by);
     expect(await runUntil(cluster, () => others.every(isDone))).toBeDefined();
@@ -259,7 +263,7 @@ describe('a replaced key', () => {
     const [anna, ben, cleo, , old, by] = cluster.places as Six;
     await run(cluster, 1_000);
     cluster.pay(0, 4, 5_000n);
-    await runUntil(cluster, () => allAgree(cluster) && cluster.acknowledged.size === 1);
+    await runUntil(cluster, () => membersAgree(cluster) && cluster.acknowledged.size === 1);
     await replace(cluster, old, by);
     const isOver = (): boolean => [anna, ben, cleo].every(isDone);
     expect(await runUntil(cluster, isOver, 600_000)).toBeDefined();

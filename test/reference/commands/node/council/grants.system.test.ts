@@ -56,7 +56,7 @@ describe('a newcomer', () => {
         'name',
         'anna',
         'members',
-        `ben=${dids.get('ben')}`,
+        `ben=${dids.get('ben')},late=${dids.get('late')}`,
         'stewards',
         'anna,ben',
         'json',
@@ -82,7 +82,7 @@ describe('a newcomer', () => {
       refusal(
         1,
         'over_limit',
-        /you may owe 0.00 at most. Ask a steward to type .*propose member did:key:\w+ name NAME/,
+        /you may owe 0.00 at most. No admission .* Ask a steward to type .*propose member did:key:\w+ name NAME/,
       ),
     );
     expect(await ask('dana', 'council', 'propose', 'grant', dana)).toEqual(
