@@ -115,7 +115,10 @@ export const createReceiving = (options: ReceivingOptions): Receive => {
 
   const pass = (peer: Did, message: TopicMessage): void => {
     const gossip = gossipOf(gossips, message.topic);
-    const parts = message.topic === COUNCIL_TOPIC ? councilPartsOf(message, trust) : [message];
+    const parts =
+      message.topic === COUNCIL_TOPIC
+        ? councilPartsOf(message, trust, gossip.knowledge)
+        : [message];
     for (const part of parts) {
       const effects = gossip.receive(host.monotonic(), peer, part);
       perform(message.topic, effects);

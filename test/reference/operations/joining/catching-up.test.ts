@@ -9,7 +9,7 @@ import { requestToJoin } from '#reference/operations/joining/requests.ts';
 import { createCluster, TOPIC } from '#reference/sim/cluster.ts';
 import { grantFor } from '#reference/sim/founding.ts';
 import { createScheduler } from '#reference/sim/scheduler.ts';
-import { answerOf, nodeOf, run } from '#test/support/clusters.ts';
+import { answerOf, nodeOf, run, runUntil } from '#test/support/clusters.ts';
 
 const FAULTS = ['record_not_permitted', 'pull_timed_out', 'rate_exceeded', 'response_unsolicited'];
 const LATE = 5;
@@ -67,6 +67,21 @@ describe('a late newcomer', () => {
     expect(at(LATE).council.view().accepted).toBe(at(0).council.view().accepted);
     expect(at(LATE).balances(TOPIC)).toEqual(at(0).balances(TOPIC));
     await run(cluster, 10_000);
+    expect(faults()).toEqual([]);
+  });
+
+  it('refuses no push of the present steward, who admits her while she is linked', async () => {
+    const { cluster, at, faults } = await afterFourElections('admitted while linked');
+    await cluster.start(LATE);
+    await run(cluster, 2_000);
+    const credit = { currency: 'hours', baseline: 500, cap: 500 };
+    await answerOf(
+      cluster,
+      at(4).council.announce({ names: [{ account: at(LATE).did, name: 'pia' }], credit }),
+    );
+    expect(
+      await runUntil(cluster, () => at(LATE).credit(TOPIC, at(LATE).did).limit === 500n),
+    ).toBeLessThan(15_000);
     expect(faults()).toEqual([]);
   });
 
