@@ -6,9 +6,10 @@ import type { RecordId } from '#contracts/identifiers.ts';
 import type { Outcome } from '#contracts/outcome.ts';
 import { referenceLayers } from '#reference/layers/layers.ts';
 import { runMethod } from '#reference/operations/methods.ts';
-import { CURRENCY, type NodePlace } from '#reference/sim/cluster.ts';
+import { CURRENCY, TOPIC, type NodePlace } from '#reference/sim/cluster.ts';
+import { grantFor } from '#reference/sim/founding.ts';
 import { drawMixture } from '#reference/sim/nemesis/draw.ts';
-import { answerOf, nodeOf, run, runUntil } from '#test/support/clusters.ts';
+import { answerOf, claimsOf, nodeOf, run, runUntil } from '#test/support/clusters.ts';
 import { trade } from '#test/support/lives.ts';
 import { startMixed } from '#test/support/mixed.ts';
 import { ann, ben, cleo, dan, names, over } from '#test/support/stewards.ts';
@@ -67,6 +68,40 @@ describe('released nodes and new nodes', () => {
       value: { entry: { holders: ['ann', 'ben'] }, findings: [] },
     });
     expect(await brokenLaws()).toEqual([]);
+  });
+
+  it('take the payment of a released newcomer, and serve her only after her admission', async () => {
+    const disconnected: string[] = [];
+    const { cluster, brokenLaws } = await startMixed('newcomer', 2, {
+      unlisted: 1,
+      happened: ({ name }, { event }) => event === 'disconnected' && disconnected.push(name),
+    });
+    const [steward, newcomer] = [nodeOf(cluster.places[0]), nodeOf(cluster.places[1])];
+    const payment = { currency: CURRENCY, to: newcomer.did, amount: 100n };
+    const { value: wage } = await answerOf(cluster, steward.pay(payment));
+    await run(cluster, 70_000);
+    expect(newcomer.knowledge(TOPIC).count).toBe(0);
+
+    // She has no credit, so she can pay only with hours that reach her in a file.
+    await answerOf(cluster, newcomer.imported(TOPIC, claimsOf(cluster.places[0]!)));
+    const { value: hers } = await answerOf(cluster, newcomer.pay({ ...payment, to: steward.did }));
+    const { value: unseen } = await answerOf(cluster, steward.pay(payment));
+    await run(cluster, 1_000);
+    expect([wage, hers, unseen].map((id) => steward.knowledge(TOPIC).has(id))).toEqual([
+      true,
+      true,
+      true,
+    ]);
+    expect(newcomer.knowledge(TOPIC).has(unseen)).toBe(false);
+
+    const grants = [grantFor(newcomer.did)];
+    const proposal = await answerOf(cluster, steward.council.propose({ kind: 'grant', grants }));
+    await answerOf(cluster, steward.council.vote(proposal.value));
+    expect(
+      await runUntil(cluster, () => newcomer.knowledge(TOPIC).has(unseen), 3_000),
+    ).toBeDefined();
+    expect(await brokenLaws()).toEqual([]);
+    expect(disconnected).toEqual([]);
   });
 
   it('are found out where the new ones say what the old ones cannot read', async () => {
