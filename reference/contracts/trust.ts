@@ -31,6 +31,7 @@ export type TrustClass = (typeof TRUST_CLASSES)[number];
 
 /** Defines who may publish in a topic and read it. Any access that is not explicitly allowed is refused. */
 export type TopicAccess =
+  /** The rule excludes no peer. A node still gives records only to members, unless the policy has `isPublic`. */
   | { readonly access: 'Public' }
   /** Only the DIDs in `allowed` have access. */
   | { readonly access: 'Private'; readonly allowed: readonly Did[] }

@@ -1,7 +1,7 @@
 /**
  * The trust layer (layer 4): attestations (signed statements of trust) give a peer a score, the score gives it a class,
- * and the class gives it a budget. Bad conduct lowers the class for a while. An unknown peer is not refused: it has the
- * lowest class, Isolated, and is served slowly.
+ * and the class gives it a budget. Bad conduct lowers the class for a while. An unknown peer has the lowest class,
+ * Isolated, and the smallest budget. The node also demands that a reader is a member (`node/access/access.ts`).
  *
  *   rates.ts        a token bucket for each peer
  *   graph.ts        computes the score of a peer from attestations

@@ -120,7 +120,7 @@ export type FaultAction =
   /** From now on, the node's wall clock is ahead by `offsetMs`. */
   | { readonly do: 'clock'; readonly node: number; readonly offsetMs: number }
   | { readonly do: 'freeze'; readonly node: number; readonly forMs: number }
-  /** A newcomer starts its node for the first time. When it has caught up and has credit, it makes this payment. */
+  /** A newcomer starts its node for the first time. When it is admitted and has caught up, it makes this payment. */
   | { readonly do: 'join'; readonly node: number; readonly to: number; readonly amount: number }
   /** A member switches its machine off. If `forMs` is undefined, the member never returns. */
   | { readonly do: 'leave'; readonly node: number; readonly forMs: number | undefined }
