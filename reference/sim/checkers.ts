@@ -16,6 +16,9 @@
  *   safe        no number has two certificates, and a quorum has approved each one (`council/audit.ts`)
  *   live        the council decides what a quorum has approved (`council/council.ts`)
  *
+ * A node whose key is replaced or not admitted gets no records, so it need not agree in the end. The others must still
+ * get its entries.
+ *
  * Under churn, "every node" in the end means every member who has joined and has not left for good. A record is *gone*
  * if only members who left for good have stored it. `kept` does not ask for such a record, and `bounded` lets it wait.
  */

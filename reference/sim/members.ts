@@ -27,6 +27,8 @@ export interface MembersOptions extends Pick<NewcomersOptions, 'later'> {
   readonly newcomers: number;
   /** Members whose nodes never start. They count as members who have left for good. */
   readonly absent?: readonly number[] | undefined;
+  /** Whether a place runs a node that gets no records at the moment, because its key is no member's. */
+  readonly isRefused?: ((place: NodePlace) => boolean) | undefined;
   /** The records that at least one of these places has stored, and no other place. */
   readonly storedOnlyBy: (places: ReadonlySet<number>) => ReadonlySet<RecordId>;
   /** Called before the node of the member starts or stops. */
@@ -36,6 +38,8 @@ export interface MembersOptions extends Pick<NewcomersOptions, 'later'> {
 export interface Members {
   /** The places that have joined and have not left for good. A member who is away is one of them. */
   current(): readonly NodePlace[];
+  /** The current places that get records. Only they can agree in the end. */
+  served(): readonly NodePlace[];
   /** Whether the node of this place should run now. */
   isPresent(index: number): boolean;
   /** False for a newcomer that has not caught up or has no credit. */
@@ -54,7 +58,7 @@ export interface Members {
 }
 
 export const createMembers = (options: MembersOptions): Members => {
-  const { cluster, later, storedOnlyBy, moved } = options;
+  const { cluster, later, storedOnlyBy, moved, isRefused } = options;
   const { honest, acknowledged } = cluster;
   const founders = honest.length - options.newcomers;
   const expected = new Set(honest.slice(founders).map(({ index }) => index));
@@ -65,9 +69,11 @@ export const createMembers = (options: MembersOptions): Members => {
   const gone = (): ReadonlySet<RecordId> => storedOnlyBy(left);
   const newcomers = createNewcomers({ cluster, later, gone });
   const isMember = (index: number): boolean => !expected.has(index) && !left.has(index);
+  const current = (): readonly NodePlace[] => honest.filter(({ index }) => isMember(index));
 
   return {
-    current: () => honest.filter(({ index }) => isMember(index)),
+    current,
+    served: () => current().filter((place) => !isRefused?.(place)),
     isPresent: (index) => isMember(index) && !away.has(index),
     mayPay: (index) => index < founders || newcomers.isReady(index),
     haveAllPaid: newcomers.haveAllPaid,

@@ -14,12 +14,18 @@
 import { readSettings } from '#reference/config.ts';
 import { createLiar, type Liar } from './adversary/liar.ts';
 import { agreed, boundsFor, checkAlways, checkFinally, type Violation } from './checkers.ts';
-import { createCluster, type Cluster, type ClusterOptions } from './cluster.ts';
+import {
+  createCluster,
+  TOPIC,
+  type Cluster,
+  type ClusterOptions,
+  type NodePlace,
+} from './cluster.ts';
 import { createCouncilRun, type CouncilReport } from './council/council.ts';
 import { asEarlierVersion } from './council/direct.ts';
 import type { Conditions } from './network/conditions.ts';
 import { guarded } from './guard.ts';
-import { createMembers, type MembersOptions, type Turnover } from './members.ts';
+import { createMembers, type Members, type MembersOptions, type Turnover } from './members.ts';
 import type { Plan } from './nemesis/plan.ts';
 import { createInjector } from './nemesis/inject.ts';
 import { createWitness, type Latencies } from './witness.ts';
@@ -186,6 +192,7 @@ const createWorld = (options: SimulationOptions) => {
     cluster,
     newcomers,
     absent: plan.council?.absent,
+    isRefused: (place): boolean => council?.isRefused(place) ?? false,
     later: tasks.later,
     storedOnlyBy: (places) => witness.storedOnlyBy(places),
     moved,
@@ -296,6 +303,19 @@ const runSafety = async ({ cluster, tasks, injector }: World, plan: Plan): Promi
   return cluster.scheduler.now() - beganMs;
 };
 
+/** Whether the nodes that get records agree, and have the entries that each of the other nodes has signed. */
+const haveConverged = (members: Members): boolean => {
+  const served = members.served();
+  const known = served[0]!.node!.knowledge(TOPIC);
+  const hasPushedAll = ({ did, node }: NodePlace): boolean =>
+    node!
+      .knowledge(TOPIC)
+      .run(did, 1, Infinity)
+      .every((id) => known.has(id));
+  const refused = members.current().filter((place) => !served.includes(place));
+  return agreed(served) && refused.every(hasPushedAll);
+};
+
 /**
  * Ends the faults. Returns the time until the council (if any) has decided, newcomers have paid and all nodes agree;
  * undefined if that does not happen.
@@ -320,7 +340,7 @@ const runLiveness = async (
     const isUp = current.every(({ node, failed }) => node !== undefined && !failed);
     const isAnswered = current.every(({ unanswered }) => unanswered === 0) && members.haveAllPaid();
     // All nodes must be back in contact before a lack of messages can mean agreement.
-    if (elapsedMs >= 1_000 && isUp && isAnswered && agreed(current)) return elapsedMs;
+    if (elapsedMs >= 1_000 && isUp && isAnswered && haveConverged(members)) return elapsedMs;
     if (elapsedMs >= deadlineMs || isOver()) return undefined;
     await tasks.run(TURN_MS);
     if (!isUp) await restartAll();
@@ -376,7 +396,7 @@ const run = async (options: SimulationOptions): Promise<SimulationReport> => {
   if (!isOver()) supervisor.look();
   if (healedMs !== undefined) council?.checkFinally();
   const wasBroken = isOver();
-  const up = cluster.honest.filter(({ node }) => node !== undefined);
+  const up = members.served().filter(({ node }) => node !== undefined);
   const mayWait = plan.actions.some(({ deed }) => deed.do === 'lie' && deed.lie === 'equivocate');
   const { acknowledged, authored } = cluster;
   const history = { acknowledged, authored, gone: members.gone(), mayWait };

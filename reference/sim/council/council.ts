@@ -13,9 +13,15 @@
  *
  * The property `live` is checked here. After the faults, each decision that a quorum of honest stewards has approved
  * must be certified, or reported as passed over for a good reason. A fresh decision must be certified too. Meanwhile
- * the liars go on, and stewards who take turns still are never online together.
+ * the liars go on, and stewards who take turns still are never online together. The node of a replaced key must learn of
+ * its replacement.
  */
-import { COUNCIL_TOPIC, type CouncilView, type Decision } from '#contracts/certificates.ts';
+import {
+  COUNCIL_TOPIC,
+  type CouncilView,
+  type Decision,
+  type Replaced,
+} from '#contracts/certificates.ts';
 import type { Content } from '#contracts/content.ts';
 import type { Cancel } from '#contracts/host.ts';
 import type { NodeEvent } from '#contracts/node.ts';
@@ -91,6 +97,8 @@ export interface CouncilRun {
   begin(): void;
   started(place: NodePlace): void;
   happened(place: NodePlace, event: NodeEvent): void;
+  /** Whether the key of a place is replaced, or is a new key that no replacement has admitted. */
+  isRefused(place: NodePlace): boolean;
   /** Performs an action of the plan. If the action lasts, returns the function that ends it. */
   inject(action: CouncilAction): Cancel | undefined;
   /**
@@ -118,9 +126,8 @@ const invalidates = (content: Content, certified: Decision, decision: Decision):
 
 export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
   const { plan, cluster, members, earlier, content, later, broken } = options;
-  const { honest, liars, sessionMs } = plan.council;
+  const { honest, liars, sessionMs, hasNewKey } = plan.council;
   const { scheduler } = cluster;
-  const relay = cluster.honest.at(-1)!;
   let haveFaultsEnded = false;
   let isOver = false;
   let passedOver = 0;
@@ -130,6 +137,17 @@ export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
     broken({ law: 'safe', node: name, detail });
   const audit = createAudit({ cluster, content, report: unsafe });
   const people = createPeople({ cluster, content, audit, earlier });
+
+  const replacements = (): readonly Replaced[] =>
+    audit.chain.flatMap(({ decision }) => replacedIn(content, decision) ?? []);
+  const isReplaced = ({ did }: NodePlace): boolean =>
+    replacements().some(({ replaces }) => replaces === did);
+  const isRefused: CouncilRun['isRefused'] = (place) =>
+    hasNewKey && place === cluster.honest.at(-1)
+      ? replacements().every(({ account }) => account !== place.did)
+      : isReplaced(place);
+  /** The place whose node shows the council's progress: the member who relays, unless that key gets no records. */
+  const observer = (): NodePlace => members.served().at(-1)!;
 
   const cutOff = (nodes: readonly number[]): Cancel => {
     const side = nodes.map((node) => cluster.honest[node]!.address);
@@ -155,7 +173,7 @@ export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
         certificate: audit.chain.at(-1)?.id ?? null,
       }),
       checkpoint() {
-        const fresh = relay.node?.council.checkpoint([]);
+        const fresh = observer().node?.council.checkpoint([]);
         return fresh?.ok
           ? fresh.value
           : audit.chain.findLast(({ decision }) => decision.kind === 'checkpoint')?.decision;
@@ -254,10 +272,13 @@ export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
    */
   const isOwed = ({ decision, epoch, stewards }: Approved): boolean => {
     if (audit.isWithdrawn(decision, epoch)) return false;
-    const count = members.current().filter(({ did }) => stewards.has(did)).length;
+    const office = audit.offices[epoch]!;
+    // A replaced steward goes on voting only if the others are no quorum.
+    const voters = office.stewards.length > office.quorum ? members.served() : members.current();
+    const count = voters.filter(({ did }) => stewards.has(did)).length;
     return decision.kind === 'checkpoint'
-      ? count > 0 && relay.node!.conflicts(TOPIC).length === 0
-      : count >= audit.offices[epoch]!.quorum;
+      ? count > 0 && observer().node!.conflicts(TOPIC).length === 0
+      : count >= office.quorum;
   };
 
   const isPassedOver = (view: CouncilView, { decision, epoch }: Approved): boolean =>
@@ -267,10 +288,11 @@ export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
     (epoch < view.office.epoch ||
       audit.chain.some((each) => invalidates(content, each.decision, decision)));
 
-  /** Describes what is still missing for `live` on the relaying member's node. Undefined if nothing is missing. */
+  /** Describes what is still missing for `live` on the observer's node. Undefined if nothing is missing. */
   const awaited = (fresh: Business): string | undefined => {
-    if (!relay.node || people.isBusy()) return 'a node does not answer';
-    const view = relay.node.council.view();
+    const { node } = observer();
+    if (!node || people.isBusy()) return 'a node does not answer';
+    const view = node.council.view();
     const left = people
       .approved()
       .filter((each) => isOwed(each) && !isCertified(view, each.decision));
@@ -279,9 +301,13 @@ export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
     if (open) return `an approved ${open.decision.kind} is neither certified nor passed over`;
     const isFreshCertified = fresh.decision !== undefined && isCertified(view, fresh.decision);
     if (!isFreshCertified) return 'a fresh grant is not certified';
-    const isReplacing = relay.node.council.replacements().some(({ step }) => step !== 'done');
+    const isReplacing = node.council.replacements().some(({ step }) => step !== 'done');
     if (isReplacing) return 'the replacement of a key is not complete';
-    return relay.node.council.promised().length > 0 ? 'a new member has no credit' : undefined;
+    const unaware = members
+      .current()
+      .find((place) => isReplaced(place) && place.node?.membership(place.did) !== 'replaced');
+    if (unaware) return `${unaware.name} does not know that its key is replaced`;
+    return node.council.promised().length > 0 ? 'a new member has no credit' : undefined;
   };
 
   const decideAll: CouncilRun['settle'] = async (wait) => {
@@ -292,7 +318,7 @@ export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
     for (let reason = awaited(fresh); reason !== undefined; reason = awaited(fresh)) {
       if (scheduler.now() - beganMs >= deadlineMs) {
         const detail = `${reason} ${Math.round(deadlineMs / 1_000)} s after the faults, at number ${audit.chain.length + 1}`;
-        return broken({ law: 'live', node: relay.name, detail });
+        return broken({ law: 'live', node: observer().name, detail });
       }
       if (!(await wait(1_000))) return;
     }
@@ -316,6 +342,7 @@ export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
       if (event.event === 'certified')
         later(0, () => audit.checkCertificate(place, event.certified));
     },
+    isRefused,
     inject(action) {
       if (action.do === 'betray') {
         const reaction = lyingStewards[action.liar]!(action.tactic);
@@ -348,11 +375,11 @@ export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
       }
     },
     checkFinally() {
-      for (const place of members.current()) audit.checkNode(place);
+      for (const place of members.served()) audit.checkNode(place);
     },
     report() {
       const rounds = [...audit.rounds.values()];
-      const knowledge = relay.node?.knowledge(COUNCIL_TOPIC);
+      const knowledge = observer().node?.knowledge(COUNCIL_TOPIC);
       return {
         liars,
         certificates: audit.chain.length,
@@ -363,7 +390,7 @@ export const createCouncilRun = (options: CouncilRunOptions): CouncilRun => {
         lies: cluster.liars.flatMap(({ did }) => knowledge?.run(did, 1, Infinity) ?? []).length,
         restored: restores,
         reopened: audit.reopened.size,
-        replaced: audit.chain.filter(({ decision }) => replacedIn(content, decision)).length,
+        replaced: replacements().length,
         withdrawn: audit.withdrawn.size,
         isLivenessOwed: true,
       };

@@ -35,6 +35,8 @@ export interface Casting {
   readonly hasLiars?: boolean;
   /** No honest steward is absent, leaves for good, or takes turns with the others. */
   readonly isEverybodyOnline?: true;
+  /** The stewards do not take turns, because the last node cannot relay for them while its key is no member's. */
+  readonly hasNoRelay?: true;
 }
 
 export const placesFrom = (first: number, count: number): readonly number[] =>
@@ -49,7 +51,7 @@ export const action = (atMs: number, deed: FaultAction): Action => ({
 const drawRoles = (
   random: Random,
   stewards: number,
-  { hasLiars, isEverybodyOnline }: Casting,
+  { hasLiars, isEverybodyOnline, hasNoRelay }: Casting,
 ): Roles => {
   const { faultsMax, votesMin } = quorumOf(stewards);
   const liars = (hasLiars ?? random.next() < 0.7) ? Math.min(faultsMax, 1 + random.integer(3)) : 0;
@@ -57,7 +59,7 @@ const drawRoles = (
   const spare =
     !isEverybodyOnline && random.next() < 0.4 ? placesFrom(votesMin, honest - votesMin) : [];
   const absent = spare.filter(() => random.next() < 0.7);
-  const hasSessions = !isEverybodyOnline && stewards > 1 && random.next() < 0.15;
+  const hasSessions = !isEverybodyOnline && !hasNoRelay && stewards > 1 && random.next() < 0.15;
   return {
     honest,
     liars,

@@ -193,7 +193,7 @@ export const SCENARIOS: { readonly [name: string]: Scenario } = {
   replace: {
     summary: 'a key is replaced, and lists of stewards name the old key and the new key',
     stewardsMin: 1,
-    casting: {},
+    casting: { hasNoRelay: true },
     change: replace,
   },
   withdraw: {

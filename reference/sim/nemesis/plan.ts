@@ -73,7 +73,7 @@ export interface CouncilPlan {
   readonly sessionMs: number | undefined;
   /** The stewards who vote like an earlier version until they upgrade, at the latest when the faults end. */
   readonly earlier?: readonly number[];
-  /** The last node has no founding grant, so its key can replace that of a member. */
+  /** The key of the last node is no member's, so it can replace one. Until then, that node gets no records. */
   readonly hasNewKey?: boolean;
 }
 

@@ -131,6 +131,14 @@ describe('a scenario', () => {
     expect(JSON.parse(out)).toMatchObject({ verdict: 'held', council: { restored: 1 } });
   });
 
+  it.each([
+    [1, 'a member, whose last payments must still arrive'],
+    [2, 'the only steward'],
+  ])('holds with seed %i, which replaces the key of %s, while her node runs', async (seed) => {
+    const { out } = await typed(`seed ${seed} stewards 1 scenario replace json`);
+    expect(JSON.parse(out)).toMatchObject({ verdict: 'held', council: { replaced: 1 } });
+  });
+
   it('is part of the replay command', async () => {
     const { out } = await typed('stewards 4 scenario withdraw seed 1 json');
     const { verdict, replay, council } = JSON.parse(out);
