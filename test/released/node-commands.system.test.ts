@@ -28,7 +28,7 @@ const HOMES = 'a9b2fc60';
 /**
  * What is typed in Alice's home while she and Bob run: every subcommand, right and wrong. ENTRY is one that she
  * may dispute, PROPOSAL is an open one of hers, FILE is written and read, FRESH is a directory with two lists, and
- * ALONE is a home of hers without a peer.
+ * ALONE is a home of hers without a peer. Bob serves no frozen key, so `sync` and `compare` come before the freeze.
  */
 const TYPED = `
 status
@@ -118,6 +118,9 @@ claim anyway data FRESH/restored
 init network shop data FRESH/shop
 join FRESH/shop/network.json data FRESH/joined
 council propose currency beans decimals 0
+sync timeout 20
+compare
+compare entry ENTRY
 freeze account
 council reopen
 council reopen anyway quorum 2
@@ -126,9 +129,6 @@ council withdraw ${'0'.repeat(64)}
 pay from FRESH/dated.csv
 pay from FRESH/dated.csv as-paid 2
 pay from FRESH/dated.csv as-new all
-sync timeout 20
-compare
-compare entry ENTRY
 passphrase
 invite address 127.0.0.1:7001 file FRESH/invitation.txt
 join FRESH/invitation.txt name dora data FRESH/invited
