@@ -13,8 +13,8 @@
  *
  * The property `live` is checked here. After the faults, each decision that a quorum of honest stewards has approved
  * must be certified, or reported as passed over for a good reason. A fresh decision must be certified too. Meanwhile
- * the liars go on, and stewards who take turns still are never online together. The node of a replaced key must learn of
- * its replacement.
+ * the liars go on, and stewards who take turns still are never online together. The node of a replaced key must learn
+ * of its replacement.
  */
 import {
   COUNCIL_TOPIC,
