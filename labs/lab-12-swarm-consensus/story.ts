@@ -3,13 +3,13 @@
  * decisions) settle payments, and one of three real nodes uses the learner's quorum.
  *
  * ann, ben and `yours` (the learner's) are nodes. dan and eve are stewards without a node. Three votes of five are a
- * majority but not a quorum, so nothing is settled. Then dan votes. His vote is a signed record, so anybody can deliver
+ * majority but not a quorum, so nothing is settled. Then dan votes. A vote is a signed record, so anybody can deliver
  * it.
  */
 import { randomBytes } from 'node:crypto';
 import chalk from 'chalk';
-import type { ProposalBody } from '#contracts/certificates.ts';
 import { Fault } from '#contracts/faults.ts';
+import type { RecordId } from '#contracts/identifiers.ts';
 import type { SignedRecord } from '#contracts/records.ts';
 import { within, type Actor } from '#reference/commands/node-process.ts';
 import { pad } from '#reference/commands/local-cluster.ts';
@@ -23,7 +23,7 @@ const STEWARDS = 5;
 const MAJORITY = 3;
 const QUORUM = 4;
 /** A timeout, so that the scenario cannot hang. */
-const VOTE_MS = 15_000;
+const VOTE_MS = 30_000;
 
 /** Waits until a node has accepted `count` certificates. */
 const certified = (actor: Actor, count: number, what: string): Promise<true> =>
@@ -39,16 +39,26 @@ const votersOn = (actor: Actor, count: number): Promise<readonly string[]> =>
     return open.map(({ votes }) => votes).find(({ length }) => length >= count);
   });
 
-/** Signs a vote for the last proposal on a node, as a steward without a node. Returns it as a line to import. */
-const voteBy = async (actor: Actor, signer: ReturnType<typeof createSigner>): Promise<string> => {
-  const lines = await actor.ask('ledger.export', {});
-  const records = lines.map((line) => JSON.parse(line) as SignedRecord);
-  const { id, network, topic, timestamp, body } = records.findLast(({ kind }) => kind === 'icn/proposal/1')!;
-  const { epoch, number } = body as ProposalBody;
-  const vote = { kind: 'icn/vote/1', body: { epoch, number, proposal: id } } as const;
-  const links = { sequence: 1, previous: null, parents: [id] };
-  const { sign } = createRecords({ content: createContent(), network });
-  return JSON.stringify(sign({ ...vote, ...links, network, topic, timestamp, author: signer.did }, signer));
+/**
+ * Lets a steward without a node vote like the steward `actor`, until that node has accepted certificate `number`. The
+ * stewards vote in several steps, so each of its votes is copied, signed and imported.
+ */
+const voteLike = (actor: Actor, signer: ReturnType<typeof createSigner>, number: number): Promise<true> => {
+  const copied = new Set<RecordId>();
+  let previous: RecordId | null = null;
+  return within(`certificate ${number} on ${nodeName(actor.name)}`, VOTE_MS, async () => {
+    for (const line of await actor.ask('ledger.export', {})) {
+      const { id, signature: _, ...vote } = JSON.parse(line) as SignedRecord;
+      if (vote.kind !== 'icn/vote/1' || vote.author !== actor.did || copied.has(id)) continue;
+      copied.add(id);
+      const links = { sequence: copied.size, previous, parents: vote.parents.filter((each) => each !== previous) };
+      const { sign } = createRecords({ content: createContent(), network: vote.network });
+      const copy: SignedRecord = sign({ ...vote, ...links, author: signer.did }, signer);
+      previous = copy.id;
+      await actor.ask('ledger.import', { lines: [JSON.stringify(copy)] });
+    }
+    return (await actor.ask('council.status')).accepted >= number ? true : undefined;
+  });
 };
 
 /** Whether a certificate covers the payment that a node has received. */
@@ -90,8 +100,8 @@ export const story: Story = {
     if (await isSettled(yours)) throw new Fault('usage', 'a majority has settled a payment');
     say(`${voters.toSorted().map(nodeName).join(', ')} have voted: a majority, but not a quorum, so nothing is settled`);
 
-    await ben.ask('ledger.import', { lines: [await voteBy(ben, dan)] });
-    say(chalk.bold('dan has no node. He signs his vote offline, and ben imports it'));
+    say(chalk.bold('dan has no node. He signs his votes offline, and ben imports them'));
+    await voteLike(ben, dan, 2);
     for (const actor of actors) {
       await certified(actor, 2, 'the payments are settled');
       if (!(await isSettled(actor))) throw new Fault('usage', `${nodeName(actor.name)} has settled nothing`);
