@@ -73,7 +73,7 @@ export interface CouncilPlan {
   readonly sessionMs: number | undefined;
   /** The stewards who vote like an earlier version until they upgrade, at the latest when the faults end. */
   readonly earlier?: readonly number[];
-  /** The last node has no founding grant, so its key can replace that of a member. */
+  /** The key of the last node is no member's, so it can replace one. Until then, that node gets no records. */
   readonly hasNewKey?: boolean;
 }
 
@@ -120,7 +120,7 @@ export type FaultAction =
   /** From now on, the node's wall clock is ahead by `offsetMs`. */
   | { readonly do: 'clock'; readonly node: number; readonly offsetMs: number }
   | { readonly do: 'freeze'; readonly node: number; readonly forMs: number }
-  /** A newcomer starts its node for the first time. When it has caught up and has credit, it makes this payment. */
+  /** A newcomer starts its node for the first time. When it is admitted and has caught up, it makes this payment. */
   | { readonly do: 'join'; readonly node: number; readonly to: number; readonly amount: number }
   /** A member switches its machine off. If `forMs` is undefined, the member never returns. */
   | { readonly do: 'leave'; readonly node: number; readonly forMs: number | undefined }
