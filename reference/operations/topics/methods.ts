@@ -2,7 +2,6 @@
  * The `gossip.*` methods of a node. They report on the records of each topic, and open, close, read and publish in
  * topics that are not ledgers.
  */
-import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod';
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import { messageOf } from '#contracts/faults.ts';
@@ -255,7 +254,9 @@ const openAsAsked = async (node: Node, asked: Wish) => {
   };
   const outcome = node.open(policy, whose);
   if (!outcome.ok) return notOpened(node, asked, outcome);
-  const needsRestart = before !== undefined && !isDeepStrictEqual(before, retention);
+  const needsRestart =
+    before !== undefined &&
+    (retention.recordsMax !== recordsMax || retention.ageMsMax !== ageMsMax);
   const opened = {
     ...openedView(node, openUnder(node, topic)!),
     ...(needsRestart && { needsRestart }),
