@@ -46,7 +46,7 @@ export function* councilPartsOf(
     const isEarly =
       message.type === 'announce' &&
       !trust.mayPublish(COUNCIL_TOPIC, author) &&
-      [previous, parents].flat().some((link) => link && !knowledge.has(link));
+      [previous, parents].flat().some((link) => typeof link === 'string' && !knowledge.has(link));
     start = isEarly ? index + 1 : index;
   }
   yield { ...message, records: records.slice(start) };

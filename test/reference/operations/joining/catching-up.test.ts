@@ -134,4 +134,18 @@ describe('a message of the council', () => {
       ['mallory ann', true],
     ]);
   });
+
+  it('loses only the pushed records of an unknown steward that have missing ancestors', () => {
+    const trust = { mayPublish: (_topic, author) => author === 'ann' };
+    const kept = [
+      { author: 'ann', parents: ['missing'] },
+      { author: 'ben', parents: ['held'] },
+      { author: 'ben', previous: 7, parents: [{ length: 64 }] },
+      null,
+    ];
+    const records = kept.toSpliced(1, 0, { author: 'ben', previous: 'missing' });
+    const message = { type: 'announce', topic: COUNCIL_TOPIC, records, ids: [] };
+    const parts = [...councilPartsOf(message, trust, new Set(['held']))];
+    expect(parts.flatMap((part) => part.records)).toEqual(kept);
+  });
 });
