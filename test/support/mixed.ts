@@ -43,9 +43,11 @@ export const mixture = async (isOld = isOdd) => {
   /** Who runs a node; nobody else is honest. */
   const members = new Set<unknown>();
   const options: Pick<ClusterOptions, 'programOf' | 'log'> = {
-    programOf: (index) => (given) => {
+    programOf: (index) => async (given) => {
       members.add(given.signer.did);
-      return isOld(index) ? released.createNode(given) : createNode(given);
+      if (!isOld(index)) return createNode(given);
+      // Tests call today's methods on a released node, which serves every key.
+      return Object.assign(await released.createNode(given), { membership: () => 'member' });
     },
     log(node, { event, fields: { peer, detail } }) {
       // A connection may break off within a frame.

@@ -209,7 +209,7 @@ describe('two nodes', () => {
       ],
       [
         ['topics'],
-        /ledger:hours +public +2 +1 +[0-9a-f]{16}\nstewards:certificates +public +0 .*\ntrust:attestations +public +0 /,
+        /ledger:hours +members +2 +1 +[0-9a-f]{16}\nstewards:certificates +members +0 .*\ntrust:attestations +members +0 /,
       ],
       [['verify'], /^2 records: every id, signature, verdict and balance as stored\n$/],
       [['export', file], new RegExp(`^2 records to ${file}\n$`)],
