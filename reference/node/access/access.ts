@@ -26,6 +26,7 @@ import type { Policies } from '../topics/policies.ts';
 export const isPulledFromAnybody = (topic: Topic): boolean =>
   topic === COUNCIL_TOPIC || topic === WAITING_TOPIC;
 
+/** The parts of a node that the rules of access depend on. */
 export interface AccessOptions {
   readonly self: Did;
   /** The ledgers of the founding currencies. */
@@ -36,11 +37,13 @@ export interface AccessOptions {
   readonly membership: Node['membership'];
 }
 
+/** Who may read and publish in each topic: the answers of the trust layer, restricted by membership. */
 export interface Access extends Pick<Trust, 'mayRead' | 'mayPublish'> {
   /** Whether this node subscribes to a topic at a peer, and so reveals the name of the topic. */
   subscribesAt(topic: Topic, peer: Did): boolean;
 }
 
+/** Makes the access control of one node. It stores nothing, so its answers follow each change of membership. */
 export const createAccess = (options: AccessOptions): Access => {
   const { self, foundingLedgers, policies, trust, membership } = options;
   const { chain } = options.council;
