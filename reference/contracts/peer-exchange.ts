@@ -46,6 +46,8 @@ export interface PeerExchange {
   withdraw(): void;
   /** The other members that this node may dial, and their addresses. Empty while peer exchange is off. */
   addresses(): ReadonlyMap<Did, readonly string[]>;
+  /** The same for a node that is not running, and that would listen at this address. */
+  storedAddresses(listening: string): ReadonlyMap<Did, readonly string[]>;
   /** Whether another node's note has this address, and `forget` has not blocked it. The node need not be running. */
   hasLearned(address: string): boolean;
   /**

@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs';
 import { Fault } from '#contracts/faults.ts';
 import type { Node } from '#contracts/node.ts';
-import { refused } from '#contracts/outcome.ts';
+import { refused, type Refused } from '#contracts/outcome.ts';
 import { hasStore } from '#reference/host/store-folder.ts';
 import type { MethodName, ParamsOf, ResultOf } from '#reference/operations/methods.ts';
 import type { MethodAnswer } from '#reference/operations/shared/method.ts';
@@ -58,13 +58,13 @@ export const runningOr = async <Value>(
 };
 
 /** A function that makes a request and waits for its answer. */
-type Wait = <Value>(request: () => Promise<Value>) => Promise<Value>;
+export type Wait = <Value>(request: () => Promise<Value>) => Promise<Value>;
 
 /**
  * Goes on waiting for the answer after the first Ctrl-C. Otherwise the user would not know whether a payment was made,
  * and would make it again. A second Ctrl-C ends the process.
  */
-const despiteInterrupt: Wait = async (request) => {
+export const despiteInterrupt: Wait = async (request) => {
   const interrupted = (): void =>
     printError('It may be done already: waiting for the answer. Ctrl-C again ends this now.');
   process.once('SIGINT', interrupted);
@@ -99,8 +99,27 @@ export interface OpenNode extends AsyncDisposable {
   readonly ask: Ask;
 }
 
+/** The options of `openNode`. */
+export interface OpenOptions {
+  readonly wait?: Wait;
+  /** Whether a call fails with the Fault `usage` if the node runs. */
+  readonly onlyStopped?: boolean;
+  /** Runs when the store of a stopped node is opened. If it returns a refusal, that is the answer of the call. */
+  readonly prepare?: (node: Node) => Promise<Refused<string> | undefined>;
+}
+
+/** Refuses a request to a running node. A node that was killed leaves its control file, so this asks the node first. */
+const refuseRunning = async (control: Control): Promise<never> => {
+  await callNode(control, 'currency.list');
+  throw new Fault(
+    'usage',
+    'nothing is signed: the node runs, so it would send the entry at once. Leave out "offline", or first type: npm run node stop',
+  );
+};
+
 /** The node of a data directory. If it does not run, a call opens its store. */
-export const openNode = (home: Home, wait: Wait = (request) => request()): OpenNode => {
+export const openNode = (home: Home, options: OpenOptions = {}): OpenNode => {
+  const { wait = (request) => request(), onlyStopped = false, prepare } = options;
   let offline: Node | undefined;
   /** Whether the node was opened without a store. Only a method that changes something creates a missing store. */
   let isStoreless = false;
@@ -111,6 +130,8 @@ export const openNode = (home: Home, wait: Wait = (request) => request()): OpenN
       await offline?.stop();
       isStoreless = !changes && !(await hasStore(home.storePath));
       offline = await openStoreOf(home, isStoreless);
+      const refusal = isStoreless ? undefined : await prepare?.(offline);
+      if (refusal) return refusal;
     }
     if (NEED_ALL_RECORDS.has(method) && !(await offline.check())) {
       await offline.stop();
@@ -138,7 +159,8 @@ export const openNode = (home: Home, wait: Wait = (request) => request()): OpenN
         ? askStore(method, params)
         : runningOr(
             home,
-            (control) => wait(() => callNode(control, method, params)),
+            (control) =>
+              onlyStopped ? refuseRunning(control) : wait(() => callNode(control, method, params)),
             async (silence) => {
               if (onlyRunning) throw silence ?? (await nobodyRuns(home));
               return askStore(method, params);
@@ -158,6 +180,6 @@ export const ask = async <Name extends MethodName>(
   params?: ParamsOf<Name>,
   onlyRunning = false,
 ): Promise<MethodAnswer<ResultOf<Name>>> => {
-  await using node = openNode(home, despiteInterrupt);
+  await using node = openNode(home, { wait: despiteInterrupt });
   return await node.ask(method, params, onlyRunning);
 };

@@ -4,7 +4,6 @@
  */
 import type { LogLevel } from '#contracts/host.ts';
 import type { NodeLayers } from '#contracts/layers.ts';
-import type { Transport } from '#contracts/transport.ts';
 import type { Node } from '#contracts/node.ts';
 import type { NodeSettings } from '#contracts/settings.ts';
 import { createHost, openLog } from '#reference/host/host.ts';
@@ -13,13 +12,14 @@ import { after } from '#reference/host/timer.ts';
 import { createNode } from '#reference/node/node.ts';
 import type { SupervisionEvent } from '#reference/host/supervision/supervision.ts';
 import { createSupervisor, type Ending } from '#reference/host/supervision/supervisor.ts';
-import { commandLines } from '#reference/operations/shared/command-lines.ts';
+import { commandLines, SYNC_WITH_PEER } from '#reference/operations/shared/command-lines.ts';
 import { componentsOf, type DaemonOptions } from './components.ts';
 import type { Home } from './home/home.ts';
 import { openNotes, peekNotes, readHomeNetwork, readIdentity } from './home/key-and-genesis.ts';
 import { glance } from './home/remembered.ts';
 import { addressBookOf } from './home/start-file.ts';
 import type { ControlServer } from './serving/control.ts';
+import { lazyTransport } from './transports.ts';
 
 export type { DaemonOptions } from './components.ts';
 
@@ -39,16 +39,9 @@ export interface Daemon {
   readonly ended: Promise<Ending>;
 }
 
-/** A transport for a node that only answers questions about its own store. */
-const noTransport: Transport = {
-  listen: () => Promise.reject(new Error('this node was opened without a network')),
-  dial: (_address, _expected, done) => done({ status: 'unreachable', reason: 'no network' }),
-  close: () => Promise.resolve(),
-};
-
 /**
- * Opens the node of a data directory without a network, for calls while it is not running. `isStoreless` is for a
- * directory that has no store: then none is created, and the node can change nothing.
+ * Opens the node of a data directory, for calls while it is not running. It uses no network until its `start`.
+ * `isStoreless` is for a directory that has no store: then none is created, and the node can change nothing.
  */
 export const openOffline = async (
   home: Home,
@@ -57,7 +50,7 @@ export const openOffline = async (
   { isStoreless = false } = {},
 ): Promise<Node> => {
   const network = await readHomeNetwork(home);
-  const { signer } = await readIdentity(home);
+  const { signer, seed } = await readIdentity(home);
   const store = isStoreless ? noStore : await openStore(home.storePath);
   const opening = isStoreless ? peekNotes(home) : openNotes(home, store);
   const notes = await opening.catch(async (error: unknown) => {
@@ -67,7 +60,7 @@ export const openOffline = async (
   try {
     const host = createHost({
       store,
-      transport: noTransport,
+      transport: lazyTransport(home, seed),
       log: openLog(),
       logLevelMin: 'error',
     });
@@ -78,9 +71,11 @@ export const openOffline = async (
       signer,
       layers,
       settings,
-      commandLines,
+      commandLines: { ...commandLines, dialPeer: SYNC_WITH_PEER },
       notes,
       addressBook: addressBookOf(home),
+      tracksDelivery: true,
+      callerAwaitsPeers: true,
       ...remembered,
     });
   } catch (error) {

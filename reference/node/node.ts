@@ -37,6 +37,7 @@ import { createAuthoring } from './authoring/authoring.ts';
 import { createDecisions } from './currencies/decisions.ts';
 import { createFollowing } from './currencies/following.ts';
 import { createDelivery } from './delivery/delivery.ts';
+import type { Holding } from './delivery/holdings.ts';
 import { createFeed } from './feed/feed.ts';
 import { createLifecycle } from './lifecycle.ts';
 import { withMetrics } from './operator/counters.ts';
@@ -122,6 +123,8 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     home,
     effectRunner,
     whenOwnChecked: resumePointWriter.whenOwnChecked,
+    lastDigests: (): readonly Holding[] => delivery.holdings.all(),
+    callerAwaitsPeers: options.callerAwaitsPeers ?? false,
     peers,
     send: sending.send,
     emit: events.emit,

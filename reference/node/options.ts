@@ -36,6 +36,11 @@ export interface NodeOptions {
    * simulator leaves it off, so that its runs count only the messages and commits of the protocol.
    */
   readonly tracksDelivery?: boolean;
+  /**
+   * Whether the caller gives peers time to answer before it signs in a ledger (`daemon/catch-up.ts`). The node then does
+   * not wait for their digests again.
+   */
+  readonly callerAwaitsPeers?: boolean;
   /** The number of records in a page of the resume point (`durable/resume-point.ts`). Tests make it small. */
   readonly pageRecords?: number;
 }

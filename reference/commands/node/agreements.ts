@@ -16,6 +16,7 @@ import { warnOfOddText } from '#reference/terminal/odd-text.ts';
 import { readNamedText } from '#reference/terminal/read-input.ts';
 import { counted, pairs, table } from '#reference/terminal/text.ts';
 import type { ParsedArgs } from '#reference/terminal/words.ts';
+import { offlineWord, openToSign, signedEntry } from './payments/signing.ts';
 import { choice, show, subcommand } from './subcommand.ts';
 
 /** Parses the file as strict JSON, because two parsers could read a duplicate key differently. */
@@ -105,14 +106,17 @@ const run = async (home: Home, args: ParsedArgs): Promise<number> => {
     rest: [file = '', rule = '', ...words],
   } = args;
   const given = argumentsIn(words);
-  const answer = await ask(home, 'contract.run', {
-    document: await readDocument(file),
+  const document = await readDocument(file);
+  await using node = openToSign(home, args);
+  const answer = await node.ask('contract.run', {
+    document,
     rule,
     arguments: given,
     dry: values.has('dry'),
     most: values.get('most'),
+    anyway: values.has('anyway'),
   });
-  return show(answer, args, printRun);
+  return await node.show(answer, printRun, signedEntry('payment'));
 };
 
 const state = async (home: Home, args: ParsedArgs): Promise<number> => {
@@ -145,6 +149,8 @@ export const contract = choice({
       words: {
         dry: { summary: 'shows the entry and signs nothing' },
         most: { value: 'AMOUNT', summary: 'the largest amount that the rule may cost you' },
+        anyway: { summary: 'pays even a DID that is no member, or with a forked key' },
+        ...offlineWord,
       },
       run,
     }),

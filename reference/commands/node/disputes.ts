@@ -10,16 +10,17 @@ import { short, signedAt, toldTo, withTimes } from '#reference/operations/shared
 import { unitText } from '#reference/operations/shared/units.ts';
 import { table } from '#reference/terminal/text.ts';
 import { asWritten } from '#reference/terminal/commands-here.ts';
+import { offlineWord, openToSign, signedEntry } from './payments/signing.ts';
 import { currencyWord, question, show, showJson, subcommand } from './subcommand.ts';
 
-export const dispute = question({
+export const dispute = subcommand({
   summary: 'objects to an entry that names your account',
   usage: 'ENTRY reason TEXT',
   restMin: 1,
   restMax: 1,
-  words: { reason: { value: 'TEXT', summary: 'why the entry is wrong' } },
-  method: 'ledger.dispute',
-  params({ values, rest }) {
+  words: { reason: { value: 'TEXT', summary: 'why the entry is wrong' }, ...offlineWord },
+  async run(home, args) {
+    const { values, rest } = args;
     const reason = values.get('reason');
     if (reason === undefined) {
       throw new Fault(
@@ -27,9 +28,13 @@ export const dispute = question({
         'dispute: the reason is missing: npm run node dispute ENTRY reason TEXT',
       );
     }
-    return { entry: rest[0]!, reason };
+    await using node = openToSign(home, args);
+    return await node.show(
+      await node.ask('ledger.dispute', { entry: rest[0]!, reason }),
+      ({ id, entry }) => [`dispute ${short(id)} about entry ${short(entry)} is stored here`],
+      signedEntry('dispute'),
+    );
   },
-  print: ({ id, entry }) => [`dispute ${short(id)} about entry ${short(entry)} is stored here`],
 });
 
 type Filed = ResultOf<'ledger.disputes'>[number];
@@ -113,27 +118,37 @@ export const disputes = subcommand({
   },
 });
 
-export const refund = question({
+const printRefund = ({
+  amount,
+  to,
+  refunds,
+  id,
+  dated,
+  keyWarning,
+  ...unit
+}: ResultOf<'ledger.refund'>): readonly string[] => [
+  `you gave ${to} ${amount} ${unitText(unit)} back for entry ${short(refunds)}; entry ${short(id)} is stored here`,
+  ...(dated ? [dated] : []),
+  ...keyWarningLines(keyWarning),
+];
+
+export const refund = subcommand({
   summary: 'pays back the amount that an entry gave you',
   usage: 'ENTRY',
   restMin: 1,
   restMax: 1,
   words: {
     memo: { value: 'TEXT', summary: 'a text for the refund' },
-    anyway: { summary: 'pays back even if the stewards have ruled on the entry' },
+    anyway: { summary: 'pays back even after a ruling of the stewards, or with a forked key' },
+    ...offlineWord,
   },
-  method: 'ledger.refund',
-  params: ({ values, rest: [entry = ''] }) => ({
-    entry,
-    memo: values.get('memo'),
-    anyway: values.has('anyway'),
-  }),
-  print: ({ amount, to, refunds, id, dated, peers, isRunning, keyWarning, ...unit }) => [
-    `you gave ${to} ${amount} ${unitText(unit)} back for entry ${short(refunds)}; entry ${short(id)} is stored here`,
-    ...(dated ? [dated] : []),
-    toldTo(peers, isRunning),
-    ...keyWarningLines(keyWarning),
-  ],
+  async run(home, args) {
+    const { values, rest } = args;
+    const params = { entry: rest[0]!, memo: values.get('memo'), anyway: values.has('anyway') };
+    await using node = openToSign(home, args);
+    const answer = await node.ask('ledger.refund', params);
+    return await node.show(answer, printRefund, signedEntry('refund'));
+  },
 });
 
 export const freeze = question({

@@ -36,6 +36,7 @@ import type { Clocks } from '../peers/clocks.ts';
 import type { Sending } from '../peers/sending.ts';
 import { createSteward, type Steward } from '../steward/steward.ts';
 import { gossipOf, type Gossips } from '../topics/gossips.ts';
+import { isLedger } from '../topics/policies.ts';
 import type { Attestations } from './attestations.ts';
 import { createAuthor, type Author } from './author.ts';
 import { createContests } from './contest.ts';
@@ -43,7 +44,11 @@ import { createCouncilRecovery } from './council-recovery.ts';
 import { createFreezing } from './freezing.ts';
 import { createOwnChain, type OwnChain } from './own-chain.ts';
 import { createPublisher, type Publish } from './publisher.ts';
-import { createSigningGuard, type SigningGuard } from './signing-guard.ts';
+import {
+  createSigningGuard,
+  type SigningGuard,
+  type SigningGuardOptions,
+} from './signing-guard.ts';
 import { createStatements, type Statements } from './statements.ts';
 import { createTags } from './tags.ts';
 import { createTimestampFor } from './timestamps.ts';
@@ -70,6 +75,9 @@ export interface AuthoringOptions {
   readonly home: Acknowledging;
   readonly effectRunner: Pick<EffectRunner, 'perform' | 'performAndWait' | 'write'>;
   readonly whenOwnChecked: ResumePointWriter['whenOwnChecked'];
+  readonly lastDigests: SigningGuardOptions['lastDigests'];
+  /** See `NodeOptions`. */
+  readonly callerAwaitsPeers: boolean;
   /** The peers that are connected at the moment. */
   readonly peers: () => readonly Did[];
   readonly send: Sending['send'];
@@ -117,6 +125,7 @@ export const createAuthoring = (options: AuthoringOptions): Authoring => {
     commandLines,
     pullBytesMax: settings.gossip.pullBytesMax,
     members,
+    lastDigests: options.lastDigests,
     membership: () => options.membership(self),
     witnesses: createWitnesses({
       self,
@@ -136,7 +145,7 @@ export const createAuthoring = (options: AuthoringOptions): Authoring => {
   const ownChain: OwnChain = createOwnChain({
     self,
     host,
-    peers,
+    awaitedPeers: (topic) => (options.callerAwaitsPeers && isLedger(topic) ? [] : peers()),
     lengthOf: (topic) => gossips.get(topic)?.knowledge.clock().get(self) ?? 0,
     mayRead: trust.mayRead,
     needsWitness: (topic) => topic === COUNCIL_TOPIC && council.chain.office.stewards.length > 1,

@@ -26,8 +26,8 @@ const CHECK_MS = 100;
 export interface OwnChainOptions {
   readonly self: Did;
   readonly host: Pick<Host, 'after' | 'monotonic' | 'log'>;
-  /** The peers that are connected at the moment. */
-  readonly peers: () => readonly Did[];
+  /** The connected peers whose answers this node waits for. */
+  readonly awaitedPeers: (topic: Topic) => readonly Did[];
   /** The length of this node's own chain in a topic. */
   readonly lengthOf: (topic: Topic) => number;
   /** Whether a peer may read a topic. The digest of any other peer can make this node wait, but is no witness. */
@@ -64,7 +64,8 @@ interface Digests {
 }
 
 export const createOwnChain = (options: OwnChainOptions): OwnChain => {
-  const { self, host, peers, lengthOf, mayRead, needsWitness, isRecovering, isClaimed } = options;
+  const { self, host, awaitedPeers, lengthOf, mayRead, needsWitness, isRecovering, isClaimed } =
+    options;
   const digests = new Map<Topic, Digests>();
   /** The `lost` callback of each waiting call, keyed by the function that cancels its timer. */
   const waiting = new Map<Cancel, (error: Error) => void>();
@@ -85,7 +86,7 @@ export const createOwnChain = (options: OwnChainOptions): OwnChain => {
       return true;
     }
     if (elapsedMs >= DIGEST_WAIT_MS_MAX) return true;
-    return isWitnessed(topic) && peers().every((peer) => answered.has(peer));
+    return isWitnessed(topic) && awaitedPeers(topic).every((peer) => answered.has(peer));
   };
 
   const isWitnessed = (topic: Topic): boolean =>
@@ -111,7 +112,7 @@ export const createOwnChain = (options: OwnChainOptions): OwnChain => {
         const elapsedMs = host.monotonic() - beganAt;
         if (isRecovering(topic)) {
           // The signing guard then refuses the signature, with advice for the operator.
-          if (peers().length === 0 || elapsedMs >= CATCHING_UP_MS_MAX) return run();
+          if (awaitedPeers(topic).length === 0 || elapsedMs >= CATCHING_UP_MS_MAX) return run();
         } else if (found.isKnown) {
           return run();
         } else if (isOver(topic, elapsedMs)) {

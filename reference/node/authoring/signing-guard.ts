@@ -64,6 +64,8 @@ export interface SigningGuardOptions extends RecoveryOptions {
   readonly emit: (event: NodeEvent) => void;
   readonly commandLines: Pick<CommandLines, 'claimHome' | 'claimAnyway' | 'dialPeer'>;
   readonly members: () => Members;
+  /** The last digest of each connected peer in each topic. */
+  readonly lastDigests: () => readonly { readonly peer: Did; readonly digest: Digest }[];
   /** The membership of this node's key, according to its own records. */
   readonly membership: () => Membership;
   /** Whether this node is a steward, according to the certificates that it has. */
@@ -254,6 +256,12 @@ export const createSigningGuard = (options: SigningGuardOptions): SigningGuard =
     home.requireAnswers();
     home.markRestored(() => undefined);
     if (peers().length > 0) witnesses.require(own);
+    // The next digests may be many seconds away. A peer that has announced these records can be asked at once.
+    for (const [peer, last] of Map.groupBy(options.lastDigests(), (each) => each.peer)) {
+      const isAnnounced = ({ topic, sequence }: SignedRecord): boolean =>
+        last.some(({ digest }) => digest.topic === topic && (digest.clock[self] ?? 0) >= sequence);
+      if (own.every(isAnnounced)) for (const { digest } of last) recovery.onDigest(peer, digest);
+    }
     review();
   };
 

@@ -96,10 +96,17 @@ export const createPeerExchange = (
     );
   };
 
-  const addressesOf = (member: Did): readonly string[] =>
+  const addressesOf = (member: Did, own = listening()!): readonly string[] =>
     trust.mayPublish(ADDRESS_TOPIC, member) && !peering.cutPeers.includes(member)
-      ? notedBy(member).filter((each) => isDialable(each, listening()!) && !isForgotten(each))
+      ? notedBy(member).filter((each) => isDialable(each, own) && !isForgotten(each))
       : [];
+
+  const allAddresses = (own: string): ReadonlyMap<Did, readonly string[]> =>
+    new Map(
+      authors()
+        .map((did) => [did, addressesOf(did, own)] as const)
+        .filter(([, addresses]) => addresses.length > 0),
+    );
 
   const neighbours = createNeighbours({
     host,
@@ -139,9 +146,10 @@ export const createPeerExchange = (
     withdraw() {
       if (store.ownTip(ADDRESS_TOPIC)) run(() => Promise.resolve([]));
     },
-    addresses() {
-      const all = (isDialling ? authors() : []).map((did) => [did, addressesOf(did)] as const);
-      return new Map(all.filter(([, addresses]) => addresses.length > 0));
+    addresses: () => (isDialling ? allAddresses(listening()!) : new Map()),
+    storedAddresses(own) {
+      open();
+      return allAddresses(own);
     },
     hasLearned(address) {
       // A node that is not running opens the topic only to read the stored notes.

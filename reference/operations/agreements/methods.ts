@@ -13,11 +13,12 @@ import { MEMO_BYTES_MAX, netsOf, type EntryLine } from '#contracts/records.ts';
 import { currencyNamed } from '#reference/layers/shared/names/currency.ts';
 import { formatAmount, parseAmount } from '../shared/amounts.ts';
 import { peopleIn, change, currencyOf, method, ok, who } from '../shared/method.ts';
-import { nameOf } from '../shared/people.ts';
+import { linkedMembers, nameOf } from '../shared/people.ts';
 import type { PersonStatus } from '../shared/resolve-person.ts';
 import { memoOf, ownCapability, readAgreement, stateOf } from './agreements.ts';
-import { keyWarningOf } from '../credit/forks.ts';
+import { keyWarningOf, refusalIfUnspendable } from '../credit/forks.ts';
 import { explainRefusal } from '../credit/refusals.ts';
+import { refusalIfNoMember } from '../payments/payee.ts';
 
 const document: z.ZodType<Json, Json> = z.json();
 /** The maximum length of one argument, as typed. */
@@ -135,6 +136,8 @@ const ruleCall = z.strictObject({
   dry: z.boolean().default(false),
   /** The highest amount that the rule may make this node pay. */
   most: z.string().max(64).optional(),
+  /** Whether to sign even if a payee is no member, or could not spend the amount. */
+  anyway: z.boolean().default(false),
 });
 
 const run = async (node: Node, asked: z.infer<typeof ruleCall>) => {
@@ -170,9 +173,17 @@ const run = async (node: Node, asked: z.infer<typeof ruleCall>) => {
     lines: accounts.map((line) => lineView(node, line, decimals)),
     state: { ...ran.value.state } as Json,
     fuelUsed,
+    peers: linkedMembers(node).length,
     ...keyWarningOf(node, ledgerTopic(contract.currency)),
   };
   if (asked.dry) return ok({ ...view, id: null, body: body as unknown as Json });
+  const payees = [...netsOf(accounts)].flatMap(([did, net]) =>
+    net > 0n && did !== node.did ? did : [],
+  );
+  const refusal =
+    payees.map((did) => refusalIfNoMember(node, did)).find(Boolean) ??
+    refusalIfUnspendable(node, ledgerTopic(contract.currency));
+  if (refusal && !asked.anyway) return refusal;
   const entered = await node.enter(contract.currency, body);
   if (entered.ok) return ok({ ...view, id: entered.value, body: null });
   const cost = -(netsOf(accounts).get(node.did) ?? 0n);

@@ -131,6 +131,18 @@ export const paysUnspendably = (node: Node, topic: Topic): boolean => {
   return areDecided && node.council.successorOf(node.did) === undefined;
 };
 
+/** Refuses a payment that its payee could not spend. The payer can overrule this. */
+export const refusalIfUnspendable = (
+  node: Node,
+  topic: Topic,
+): Refused<'key_forked'> | undefined =>
+  paysUnspendably(node, topic)
+    ? refused(
+        'key_forked',
+        `this key has a fork, so the payee could not spend the ${currencyIn(topic)}. Get the key replaced: "npm run node status" shows how. To pay with this key, add the word "anyway"`,
+      )
+    : undefined;
+
 /** Whether this node's key signs no payments, because one of its forks is not decided. */
 export const isStoppedByFork = (node: Node, topic: Topic): boolean =>
   node.knowledge(topic).forked().includes(node.did) &&

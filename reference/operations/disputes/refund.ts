@@ -7,7 +7,7 @@ import type { EntryBody, SignedRecord } from '#contracts/records.ts';
 import { quoted } from '#reference/terminal/text.ts';
 import { gist } from '../council/gist.ts';
 import { replacedAlready } from '../council/replacements.ts';
-import { keyWarningOf } from '../credit/forks.ts';
+import { keyWarningOf, refusalIfUnspendable } from '../credit/forks.ts';
 import { explainRefusal } from '../credit/refusals.ts';
 import { unmovedIds } from '../credit/unmoved.ts';
 import { rulingsIn } from '../payments/journal.ts';
@@ -58,7 +58,7 @@ const refundsOf = (node: Node, { id, topic }: SignedRecord): readonly HistoryRow
 export const giving = z.strictObject({
   entry: idPrefix,
   memo: memo.optional(),
-  /** Whether to refund the entry even if the stewards have ruled on it. */
+  /** Whether to refund the entry even if the stewards have ruled on it, or its author could not spend the refund. */
   anyway: z.boolean().optional(),
 });
 
@@ -97,8 +97,10 @@ const readRefund = (node: Node, { record, change }: HistoryRow, asked: z.infer<t
       `${part} of ${whole} ${unitText(unitOf(currency))} is given back. To give back the rest: npm run node pay ${to} ${rest} ${name} refunds ${short(record.id)}`,
     );
   }
-  const ruled = asked.anyway ? undefined : ruledAlready(node, record);
-  if (ruled) return ruled;
+  const refusal = asked.anyway
+    ? undefined
+    : (ruledAlready(node, record) ?? refusalIfUnspendable(node, record.topic));
+  if (refusal) return refusal;
   const draft = {
     currency: name,
     to: record.author,

@@ -5,9 +5,10 @@ import type { Node } from '#contracts/node.ts';
 import { refused } from '#contracts/outcome.ts';
 import { someOf } from '#reference/terminal/printable.ts';
 import { capital } from '#reference/terminal/words.ts';
+import { refusalIfExcluded } from '../credit/excluded.ts';
 import { keyNewsOf } from '../credit/unmoved.ts';
 import { notServedText } from '../joining/not-served.ts';
-import { commandLines } from '../shared/command-lines.ts';
+import { commandLines, SYNC_WITH_PEER } from '../shared/command-lines.ts';
 import { SYNC_CALL_MS_MAX } from '../shared/limits.ts';
 import { notRunning, ok } from '../shared/method.ts';
 import { linkedMembers, nameOf } from '../shared/people.ts';
@@ -53,12 +54,11 @@ export const sync = async (node: Node, { timeoutMs }: z.infer<typeof syncParams>
   const { objection } = node.home();
   if (isComplete && objection?.status === 'home_copied') {
     // The command `dial` needs a running node, and this node may stop after the sync.
-    const reason = objection.reason.replace(
-      commandLines.dialPeer,
-      'npm run node sync peers HOST:PORT',
-    );
+    const reason = objection.reason.replace(commandLines.dialPeer, SYNC_WITH_PEER);
     return refused('sync_incomplete', reason);
   }
+  const excluded = isComplete && refusalIfExcluded(node);
+  if (excluded) return excluded;
   // A payment that was made during the exchange may still be unconfirmed.
   if (isComplete) return ok({ peers: namesOf(answered), unconfirmed, ...keyNewsOf(node) });
 

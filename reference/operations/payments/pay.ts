@@ -7,7 +7,7 @@ import type { Topic } from '#contracts/identifiers.ts';
 import type { Node, Payment } from '#contracts/node.ts';
 import { accepted, refused } from '#contracts/outcome.ts';
 import { counted } from '#reference/terminal/text.ts';
-import { keyWarningOf, paysUnspendably } from '../credit/forks.ts';
+import { keyWarningOf, refusalIfUnspendable } from '../credit/forks.ts';
 import { explainRefusal } from '../credit/refusals.ts';
 import { formatAmount, parseAmount } from '../shared/amounts.ts';
 import { idPrefix, refundableOf } from '../shared/entries.ts';
@@ -26,14 +26,14 @@ export const payment = z.strictObject({
   currency,
   memo: memo.optional(),
   refunds: idPrefix.optional(),
-  /** Whether to pay even a key that would be refused: a replaced one, or one that is very similar to a known one. */
+  /** Whether to pay even if the payee is no member, or could not spend the amount. */
   anyway: z.boolean().optional(),
   /**
    * Pays only if this member has signed fewer than `nth` payments with exactly this payee, amount and memo from the
    * time `since` on.
    */
   once: z.strictObject({ since: z.int(), nth: z.int().min(1) }).optional(),
-  /** Whether to pay only if the payee could spend the amount. */
+  /** With this, `anyway` confirms only the payee, who must still be able to spend the amount. */
   spendable: z.boolean().optional(),
 });
 
@@ -71,9 +71,8 @@ const readPayment = (node: Node, asked: Asked) => {
   if (refunds && !refunds.ok) return refunds;
   const { did } = to.value;
   const { once } = asked;
-  if (asked.spendable && paysUnspendably(node, topic)) {
-    return refused('key_forked', keyWarningOf(node, topic).keyWarning!);
-  }
+  const unspendable = (asked.spendable || !asked.anyway) && refusalIfUnspendable(node, topic);
+  if (unspendable) return unspendable;
   const draft: Payment = {
     currency: name,
     to: did,

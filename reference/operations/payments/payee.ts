@@ -1,7 +1,7 @@
 /** Finds the account that a person means to pay, and refuses one that is probably a mistake. */
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
-import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
+import { accepted, refused, type Outcome, type Refused } from '#contracts/outcome.ts';
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { plainName } from '#reference/layers/shared/names/names.ts';
 import { replacedAlready } from '../council/replacements.ts';
@@ -20,7 +20,26 @@ export interface Payee {
 export type FindPayee = (
   typed: string,
   isMeant: boolean,
-) => Outcome<Payee, PersonStatus | 'person_self' | 'person_replaced'>;
+) => Outcome<Payee, PersonStatus | 'person_self' | 'person_replaced' | 'person_not_member'>;
+
+/** Refuses a payee that is no member. Such a key may belong to nobody, and its node would not see the payment. */
+export const refusalIfNoMember = (
+  node: Node,
+  did: Did,
+): Refused<'person_replaced' | 'person_not_member'> | undefined => {
+  const replaced = replacedAlready(node, did);
+  if (replaced) {
+    return refused(replaced.status, `${replaced.reason}. Pay that one, or add the word "anyway"`);
+  }
+  const membership = node.membership(did);
+  if (membership === 'member') return undefined;
+  const cause =
+    membership === 'frozen'
+      ? 'has frozen the account, and cannot spend a payment. Wait until the stewards have replaced that key'
+      : 'is no member, as far as this node knows. Check the DID and wait for its admission';
+  const name = nameOf(did, node.network.genesis);
+  return refused('person_not_member', `${name} ${cause}, or add the word "anyway"`);
+};
 
 /**
  * Makes a `FindPayee`. Call this once for each request, because a list has thousands of payees, and they are compared
@@ -43,12 +62,8 @@ export const createFindPayee = (node: Node): FindPayee => {
         `${asTyped(typed)} is this node itself: nobody owes themselves`,
       );
     }
-    const replaced = isMeant ? undefined : replacedAlready(node, did);
-    if (replaced) {
-      return refused(replaced.status, `${replaced.reason}. Pay that one, or add the word "anyway"`);
-    }
-    // Two new accounts of one list may be one account with a typing mistake.
-    if (!isMeant) known.add(did);
+    const refusal = isMeant ? undefined : refusalIfNoMember(node, did);
+    if (refusal) return refusal;
     if (accounts.has(did)) return accepted({ did });
     const note = `${nameOf(did, node.network.genesis)} is new here: nobody has paid this account before`;
     return accepted({ did, note });

@@ -1,6 +1,9 @@
 /** The subcommands that a node recommends in its refusals and warnings, as an operator types them. */
 import type { CommandLines } from '#reference/node/command-lines.ts';
 
+/** The replacement for `dialPeer` if the node does not run, or stops in a moment. */
+export const SYNC_WITH_PEER = 'npm run node sync peers HOST:PORT';
+
 export const commandLines: CommandLines = {
   claimHome: 'npm run node claim data DIR',
   claimAnyway: 'npm run node claim anyway data DIR',

@@ -1,46 +1,26 @@
 /** The command `node pay`: makes one payment, or hands a list of payments to `list/commands.ts`. */
 import { Fault } from '#contracts/faults.ts';
-import { ask } from '#reference/daemon/ask.ts';
-import type { Home } from '#reference/daemon/home/home.ts';
 import { keyWarningLines } from '#reference/operations/credit/advice.ts';
-import type { ParamsOf, ResultOf } from '#reference/operations/methods.ts';
-import type { MethodAnswer } from '#reference/operations/shared/method.ts';
-import { short, toldTo } from '#reference/operations/shared/phrases.ts';
+import type { ResultOf } from '#reference/operations/methods.ts';
+import { short } from '#reference/operations/shared/phrases.ts';
 import { unitText } from '#reference/operations/shared/units.ts';
-import { show, subcommand } from '../subcommand.ts';
-import { canConfirm, confirm } from './confirm.ts';
+import { subcommand } from '../subcommand.ts';
+import { offlineWord, openToSign, signedEntry } from './signing.ts';
 
 const print = ({
   amount,
   to,
   id,
-  peers,
   dated,
   note,
-  isRunning,
   keyWarning,
   ...unit
 }: ResultOf<'ledger.pay'>): readonly string[] => [
   `you paid ${to} ${amount} ${unitText(unit)}; entry ${short(id)} is stored here`,
   ...(note ? [note] : []),
   ...(dated ? [dated] : []),
-  toldTo(peers, isRunning),
   ...keyWarningLines(keyWarning),
 ];
-
-/** Pays at once if the payee can spend the payment, and otherwise asks first. */
-const payConfirmed = async (
-  home: Home,
-  payment: ParamsOf<'ledger.pay'>,
-): Promise<MethodAnswer<ResultOf<'ledger.pay'>>> => {
-  const first = await ask(home, 'ledger.pay', { ...payment, spendable: true });
-  if (first.ok || first.status !== 'key_forked') return first;
-  const paid = (await confirm(first.reason)) ?? (await ask(home, 'ledger.pay', payment));
-  if (!paid.ok) return paid;
-  // The person has read the warning.
-  const { keyWarning: _, ...value } = paid.value;
-  return { ...paid, value };
-};
 
 const USAGE = 'TO AMOUNT [CURRENCY]';
 
@@ -65,9 +45,9 @@ export const pay = subcommand({
       summary: 'skips these possible duplicates, because they are paid',
     },
     anyway: {
-      summary:
-        'pays even a replaced key or a DID that resembles a known one; pays a paid list again',
+      summary: 'pays even a DID that is no member, or with a forked key; pays a paid list again',
     },
+    ...offlineWord,
   },
   async run(home, args) {
     const { values, rest } = args;
@@ -89,9 +69,7 @@ export const pay = subcommand({
       refunds: values.get('refunds'),
       anyway: values.has('anyway'),
     };
-    const answer = await (canConfirm(args)
-      ? payConfirmed(home, payment)
-      : ask(home, 'ledger.pay', payment));
-    return show(answer, args, print);
+    await using node = openToSign(home, args);
+    return await node.show(await node.ask('ledger.pay', payment), print, signedEntry('payment'));
   },
 });
