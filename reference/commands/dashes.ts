@@ -105,8 +105,8 @@ const TAKEN_FOR: { readonly [flag: string]: string } = { of: 'offline' };
  */
 const NPM_NAMES: { readonly [flag: string]: string } = { dry: 'dry-run' };
 
-/** npm raises its own log level when it reads `--verbose`, and that may be what was meant. */
-const NPMS_OWN = 'verbose';
+/** npm has these options too, and they may be what was meant. */
+const NPMS_OWN: readonly string[] = ['verbose', 'offline'];
 
 /**
  * The arguments that were meant, or undefined if npm took no flag. The value that a flag left behind is the last word
@@ -120,7 +120,7 @@ export const wordsMeant = (
 ): readonly string[] | undefined => {
   const flags = known.flatMap((optionSpec) => Object.entries(optionSpec));
   const all = new Set(
-    flags.map(([flag]) => flag).filter((flag) => flag !== NPMS_OWN && !NO_TRACE.has(flag)),
+    flags.map(([flag]) => flag).filter((flag) => !NPMS_OWN.includes(flag) && !NO_TRACE.has(flag)),
   );
   const withValue = new Set(
     flags.flatMap(([flag, { value }]) => (value === undefined ? [] : flag)),

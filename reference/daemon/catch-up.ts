@@ -10,16 +10,18 @@ import type { Node } from '#contracts/node.ts';
 import { refused, type Refused } from '#contracts/outcome.ts';
 import { DIALS_PER_MINUTE_MAX } from '#contracts/peer-exchange.ts';
 import { formatAddress, parseAddress } from '#reference/host/transport/address.ts';
+import { isPending } from '#reference/node/peers/peering.ts';
 import { isLedger } from '#reference/node/topics/policies.ts';
 import { nameOf } from '#reference/operations/shared/people.ts';
 import { printWarning } from '#reference/terminal/print.ts';
 import { printable } from '#reference/terminal/text.ts';
 import type { Home } from './home/home.ts';
 import { readStartFile, type StartFile } from './home/start-file.ts';
-import { rememberedTransport, transportOf } from './transports.ts';
+import { rememberedTransport } from './lazy-transport.ts';
+import { transportOf } from './transports.ts';
 
 /** The longest wait for the answers of peers. */
-export const CATCH_UP_MS_MAX = 2_000;
+const CATCH_UP_MS_MAX = 2_000;
 const POLL_MS = 10;
 
 /** The addresses that a person has given, and then those from peer exchange. Each member's first address comes first. */
@@ -37,7 +39,7 @@ const rememberedPeers = (node: Node, file: StartFile, listening: string): readon
 const isDialling = (node: Node, candidates: readonly Candidate[]): boolean => {
   const linked = new Set(node.peers().map(({ did }) => did));
   return (
-    node.dials().some(({ peer, reason }) => peer === undefined && reason === undefined) ||
+    node.dials().some(isPending) ||
     candidates.some(({ did }) => did !== undefined && !linked.has(did))
   );
 };
@@ -49,6 +51,18 @@ const holdsLaterRecords = (node: Node, peer: Did): boolean =>
     return isLedger(replica.name) && claimed > (replica.knowledge.clock().get(node.did) ?? 0);
   });
 
+/** Refuses to sign while a connected peer holds later records of this node's key. */
+export const refusalIfBehind = (node: Node): Refused<'sync_incomplete'> | undefined => {
+  const ahead = node.peers().find(({ did }) => holdsLaterRecords(node, did));
+  return (
+    ahead &&
+    refused(
+      'sync_incomplete',
+      `nothing is signed, because ${nameOf(ahead.did, node.network.genesis)} holds later records of your key, and they have not all arrived. To fetch them: npm run node sync`,
+    )
+  );
+};
+
 /**
  * Connects a node that `openOffline` has opened to its remembered peers, if it has any, and exchanges records with
  * them. The connections stay open until the node stops. Returns a refusal if the node must not sign.
@@ -56,6 +70,7 @@ const holdsLaterRecords = (node: Node, peer: Did): boolean =>
 export const catchUp = async (
   home: Home,
   node: Node,
+  timeoutMs = CATCH_UP_MS_MAX,
 ): Promise<Refused<'sync_incomplete'> | undefined> => {
   const file = await readStartFile(home);
   const listening = file.listening ?? '0.0.0.0:0';
@@ -70,17 +85,9 @@ export const catchUp = async (
     printWarning(printable(`no peer can be asked: ${error.message}`));
     return undefined;
   }
-  const endMs = performance.now() + CATCH_UP_MS_MAX;
+  const endMs = performance.now() + timeoutMs;
   const leftMs = (): number => Math.max(0, endMs - performance.now());
   while (leftMs() > 0 && isDialling(node, candidates)) await sleep(POLL_MS);
   if (node.peers().length > 0) await node.sync(leftMs());
-
-  const ahead = node.peers().find(({ did }) => holdsLaterRecords(node, did));
-  return (
-    ahead &&
-    refused(
-      'sync_incomplete',
-      `nothing is signed, because ${nameOf(ahead.did, node.network.genesis)} holds later records of your key, and they have not all arrived. To fetch them: npm run node sync`,
-    )
-  );
+  return refusalIfBehind(node);
 };

@@ -152,6 +152,7 @@ export const componentsOf = (options: DaemonOptions, stop?: () => void) => {
         commandLines,
         notes: await openNotes(home, host.value.store),
         tracksDelivery: true,
+        awaitedPeers: 'dialled',
         ...remembered,
       });
       created.watch((event) => {

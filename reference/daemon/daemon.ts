@@ -12,14 +12,14 @@ import { after } from '#reference/host/timer.ts';
 import { createNode } from '#reference/node/node.ts';
 import type { SupervisionEvent } from '#reference/host/supervision/supervision.ts';
 import { createSupervisor, type Ending } from '#reference/host/supervision/supervisor.ts';
-import { commandLines, SYNC_WITH_PEER } from '#reference/operations/shared/command-lines.ts';
+import { commandLines } from '#reference/operations/shared/command-lines.ts';
 import { componentsOf, type DaemonOptions } from './components.ts';
 import type { Home } from './home/home.ts';
 import { openNotes, peekNotes, readHomeNetwork, readIdentity } from './home/key-and-genesis.ts';
 import { glance } from './home/remembered.ts';
 import { addressBookOf } from './home/start-file.ts';
+import { lazyTransport } from './lazy-transport.ts';
 import type { ControlServer } from './serving/control.ts';
-import { lazyTransport } from './transports.ts';
 
 export type { DaemonOptions } from './components.ts';
 
@@ -71,11 +71,11 @@ export const openOffline = async (
       signer,
       layers,
       settings,
-      commandLines: { ...commandLines, dialPeer: SYNC_WITH_PEER },
+      commandLines,
       notes,
       addressBook: addressBookOf(home),
       tracksDelivery: true,
-      callerAwaitsPeers: true,
+      awaitedPeers: 'none',
       ...remembered,
     });
   } catch (error) {

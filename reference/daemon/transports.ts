@@ -12,7 +12,6 @@ import { addressHint, parseAddress } from '#reference/host/transport/address.ts'
 import type { CertificateKeeper } from '#reference/host/transport/webtransport/keeping.ts';
 import { rename } from '#start/busy-files.mjs';
 import type { Home } from './home/home.ts';
-import { readStartFile, type StartFile } from './home/start-file.ts';
 
 export const TRANSPORTS = ['quic', 'webtransport'] as const;
 export type TransportKind = (typeof TRANSPORTS)[number];
@@ -23,10 +22,6 @@ export const TRANSPORT_NAMES = { quic: 'QUIC', webtransport: 'WebTransport' } as
 /** Only an address of WebTransport has the hash of a certificate. */
 export const transportOf = (address: string): TransportKind =>
   parseAddress(address)?.certificate === undefined ? 'quic' : 'webtransport';
-
-/** The transport of the last start. If there was none, it is that of the newest remembered peer. */
-export const rememberedTransport = ({ listening, peers }: StartFile): TransportKind =>
-  transportOf(listening ?? peers.at(-1) ?? '');
 
 /** Keeps the certificate beside the key: its hash is part of the address that others have noted. */
 const keeperIn = (home: Home): CertificateKeeper => {
@@ -76,23 +71,6 @@ export const openTransport = async (choice: TransportChoice): Promise<Transport>
   const { createWebTransport } =
     await import('#reference/host/transport/webtransport/webtransport.ts');
   return createWebTransport({ settings, keeper: keeperIn(choice.home), tell: choice.warned });
-};
-
-/**
- * A transport for a node that usually needs none. `listen` opens the transport that the data directory remembers. Such a
- * node only dials, so it accepts no connection.
- */
-export const lazyTransport = (home: Home, seed: Uint8Array): Transport => {
-  let opened: Transport | undefined;
-  return {
-    async listen(address, accepted) {
-      const kind = rememberedTransport(await readStartFile(home));
-      opened = await openTransport({ kind, home, seed, inboundLinksMax: 0, warned: () => {} });
-      return opened.listen(address, accepted);
-    },
-    dial: (address, expected, done) => opened!.dial(address, expected, done),
-    close: async () => opened?.close(),
-  };
 };
 
 /** Throws Fault `usage` if the address of a peer does not have the form that the transport needs. */

@@ -31,6 +31,7 @@
 import type { Did } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { asJson } from '#contracts/records.ts';
+import type { DialView } from '#contracts/surroundings.ts';
 import { createReplacedKeys } from './access/replaced-keys.ts';
 import { createApi } from './api.ts';
 import { createAuthoring } from './authoring/authoring.ts';
@@ -124,7 +125,8 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     effectRunner,
     whenOwnChecked: resumePointWriter.whenOwnChecked,
     lastDigests: (): readonly Holding[] => delivery.holdings.all(),
-    callerAwaitsPeers: options.callerAwaitsPeers ?? false,
+    awaitedPeers: options.awaitedPeers,
+    dials: (): readonly DialView[] => peering.dials(),
     peers,
     send: sending.send,
     emit: events.emit,

@@ -37,10 +37,13 @@ export interface NodeOptions {
    */
   readonly tracksDelivery?: boolean;
   /**
-   * Whether the caller gives peers time to answer before it signs in a ledger (`daemon/catch-up.ts`). The node then does
-   * not wait for their digests again.
+   * The peers whose digests the node waits for before its first record in a ledger (`authoring/own-chain.ts`).
+   *
+   * - `connected`: those that are connected. This is the default.
+   * - `dialled`: also those at given addresses that may still answer.
+   * - `none`: the caller has waited already (`daemon/catch-up.ts`).
    */
-  readonly callerAwaitsPeers?: boolean;
+  readonly awaitedPeers?: 'connected' | 'dialled' | 'none';
   /** The number of records in a page of the resume point (`durable/resume-point.ts`). Tests make it small. */
   readonly pageRecords?: number;
 }

@@ -24,6 +24,7 @@ type Unfit =
   | 'name_needed'
   | 'params_invalid'
   | 'person_malformed'
+  | 'person_not_member'
   | 'person_replaced'
   | 'person_self'
   | 'person_similar'

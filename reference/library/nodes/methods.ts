@@ -51,9 +51,12 @@ export interface NodeMethods {
     };
     /** The entry that this payment refunds. */
     refunds?: string;
-    /** Pays even to a key that would be refused, such as one that differs from a member's key in one character. */
+    /**
+     * Pays even if the payee is no member (the codes `person_not_member`, `person_similar` and `person_replaced`), or
+     * could not spend the payment because this node's key has a fork (`key_forked`).
+     */
     anyway?: boolean;
-    /** Pays only if the payee could spend the payment. If this node's key has a fork, the code is `key_forked`. */
+    /** With this, `anyway` confirms only the payee, and a fork still gives `key_forked`. */
     spendable?: boolean;
   }): SignedPayment & {
     /** A warning, for example that an equal payment was made a moment ago. */
@@ -91,7 +94,7 @@ export interface NodeMethods {
   }): HistoryPage;
   /**
    * Refunds the amount that an entry gave this node. With `anyway`, it does so even if the stewards have ruled on the
-   * entry.
+   * entry, or this node's key has a fork.
    */
   'ledger.refund'(params: {
     entry: string;
@@ -202,7 +205,8 @@ export interface NodeMethods {
   'network.peers'(): Peer[];
   /**
    * Waits until this node has all records of its linked peers, and they have its payments. Rejects with the code
-   * `no_peer_answered` or `sync_incomplete` after `timeoutMs`, which is at most 60 000.
+   * `no_peer_answered` or `sync_incomplete` after `timeoutMs`, which is at most 60 000. Rejects with `key_forked` if a
+   * fork excludes a payment of this node's key.
    */
   'network.sync'(params: { timeoutMs: number }): {
     /** The names of the peers that answered. */

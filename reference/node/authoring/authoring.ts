@@ -19,7 +19,7 @@
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import type { CouncilLayer } from '#contracts/council.ts';
 import type { Host } from '#contracts/host.ts';
-import { ledgerTopic, type Did } from '#contracts/identifiers.ts';
+import { ledgerTopic, type Did, type Topic } from '#contracts/identifiers.ts';
 import type { Network, Node } from '#contracts/node.ts';
 import type { Reconciliation } from '#contracts/reconciliation.ts';
 import type { Records, Signer } from '#contracts/records.ts';
@@ -32,7 +32,9 @@ import type { EffectRunner } from '../durable/effect-runner.ts';
 import type { RecordStore } from '../durable/record-store.ts';
 import type { ResumePointWriter } from '../durable/resume-point-writer.ts';
 import type { Events } from '../operator/events.ts';
+import type { NodeOptions } from '../options.ts';
 import type { Clocks } from '../peers/clocks.ts';
+import { isPending } from '../peers/peering.ts';
 import type { Sending } from '../peers/sending.ts';
 import { createSteward, type Steward } from '../steward/steward.ts';
 import { gossipOf, type Gossips } from '../topics/gossips.ts';
@@ -76,8 +78,8 @@ export interface AuthoringOptions {
   readonly effectRunner: Pick<EffectRunner, 'perform' | 'performAndWait' | 'write'>;
   readonly whenOwnChecked: ResumePointWriter['whenOwnChecked'];
   readonly lastDigests: SigningGuardOptions['lastDigests'];
-  /** See `NodeOptions`. */
-  readonly callerAwaitsPeers: boolean;
+  readonly awaitedPeers: NodeOptions['awaitedPeers'];
+  readonly dials: Node['dials'];
   /** The peers that are connected at the moment. */
   readonly peers: () => readonly Did[];
   readonly send: Sending['send'];
@@ -142,10 +144,13 @@ export const createAuthoring = (options: AuthoringOptions): Authoring => {
     isSteward: () => isSteward(self),
     isWitnessed: () => ownChain.isWitnessed(COUNCIL_TOPIC),
   });
+  const awaitedIn = (topic: Topic): NodeOptions['awaitedPeers'] =>
+    isLedger(topic) ? options.awaitedPeers : 'connected';
   const ownChain: OwnChain = createOwnChain({
     self,
     host,
-    awaitedPeers: (topic) => (options.callerAwaitsPeers && isLedger(topic) ? [] : peers()),
+    awaitedPeers: (topic) => (awaitedIn(topic) === 'none' ? [] : peers()),
+    awaitsDial: (topic) => awaitedIn(topic) === 'dialled' && options.dials().some(isPending),
     lengthOf: (topic) => gossips.get(topic)?.knowledge.clock().get(self) ?? 0,
     mayRead: trust.mayRead,
     needsWitness: (topic) => topic === COUNCIL_TOPIC && council.chain.office.stewards.length > 1,

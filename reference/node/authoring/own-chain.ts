@@ -7,9 +7,9 @@
  * the peer has. If a peer claims more records of this key than this node has, the node waits until they arrive, but not
  * longer than `CATCHING_UP_MS_MAX`. So a Byzantine peer can delay a node, but cannot stop it.
  *
- * If no peer is connected, a payment is signed at once. A vote is not, if there are other stewards: one vote decides
- * nothing, and a second vote for the same certificate number does harm. So in the council's topic, at least one
- * member must have answered, unless the owner has overruled the wait with the command `claim` since the start.
+ * If no peer is connected or being dialled, a payment is signed at once. A vote is not, if there are other stewards: one
+ * vote decides nothing, and a second vote for the same certificate number does harm. So in the council's topic, at least
+ * one member must have answered, unless the owner has overruled the wait with the command `claim` since the start.
  */
 import { Fault } from '#contracts/faults.ts';
 import type { Cancel, Host } from '#contracts/host.ts';
@@ -28,6 +28,8 @@ export interface OwnChainOptions {
   readonly host: Pick<Host, 'after' | 'monotonic' | 'log'>;
   /** The connected peers whose answers this node waits for. */
   readonly awaitedPeers: (topic: Topic) => readonly Did[];
+  /** Whether this node also waits for a peer that it is dialling. */
+  readonly awaitsDial: (topic: Topic) => boolean;
   /** The length of this node's own chain in a topic. */
   readonly lengthOf: (topic: Topic) => number;
   /** Whether a peer may read a topic. The digest of any other peer can make this node wait, but is no witness. */
@@ -86,6 +88,7 @@ export const createOwnChain = (options: OwnChainOptions): OwnChain => {
       return true;
     }
     if (elapsedMs >= DIGEST_WAIT_MS_MAX) return true;
+    if (options.awaitsDial(topic)) return false;
     return isWitnessed(topic) && awaitedPeers(topic).every((peer) => answered.has(peer));
   };
 

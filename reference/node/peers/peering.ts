@@ -30,6 +30,10 @@ const strangersMaxOf = (linksMax: number): number => Math.max(1, Math.floor((lin
 /** How many links that have lost their slot may still be closing. */
 export const leaversMaxOf = (linksMax: number): number => Math.ceil(linksMax / 4);
 
+/** Whether a given address has neither a link nor a failed dial, so that a peer may still answer there. */
+export const isPending = ({ peer, reason }: DialView): boolean =>
+  peer === undefined && reason === undefined;
+
 export interface PeeringOptions {
   readonly self: Did;
   /**

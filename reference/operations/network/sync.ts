@@ -8,7 +8,7 @@ import { capital } from '#reference/terminal/words.ts';
 import { refusalIfExcluded } from '../credit/excluded.ts';
 import { keyNewsOf } from '../credit/unmoved.ts';
 import { notServedText } from '../joining/not-served.ts';
-import { commandLines, SYNC_WITH_PEER } from '../shared/command-lines.ts';
+import { withSyncForDial } from '../shared/command-lines.ts';
 import { SYNC_CALL_MS_MAX } from '../shared/limits.ts';
 import { notRunning, ok } from '../shared/method.ts';
 import { linkedMembers, nameOf } from '../shared/people.ts';
@@ -53,9 +53,7 @@ export const sync = async (node: Node, { timeoutMs }: z.infer<typeof syncParams>
   // A restored node has not caught up until it has an answer from a member who can know what it lacks.
   const { objection } = node.home();
   if (isComplete && objection?.status === 'home_copied') {
-    // The command `dial` needs a running node, and this node may stop after the sync.
-    const reason = objection.reason.replace(commandLines.dialPeer, SYNC_WITH_PEER);
-    return refused('sync_incomplete', reason);
+    return refused('sync_incomplete', withSyncForDial(objection.reason));
   }
   const excluded = isComplete && refusalIfExcluded(node);
   if (excluded) return excluded;

@@ -89,9 +89,17 @@ const readPayment = (node: Node, asked: Asked) => {
   return accepted({ currency: found.value, draft, note: to.value.note });
 };
 
+/** Reads a payment without the refusals that a person can overrule. */
+const readLeniently = (node: Node, asked: Asked) =>
+  readPayment(node, { ...asked, anyway: true, spendable: false });
+
 export const pay = async (node: Node, asked: Asked) => {
   const read = readPayment(node, asked);
-  if (!read.ok) return read;
+  if (!read.ok) {
+    // A caller that repeats a payment must learn that it is made, even if its payee is no member by now.
+    const lenient = readLeniently(node, asked);
+    return (lenient.ok && lenient.value.draft.objection?.()) || read;
+  }
   const { currency, draft } = read.value;
   const before = asked.once ? undefined : recentTwin(node, draft);
   const paid = await node.pay(draft);
@@ -132,7 +140,7 @@ const earliestNextDate = (node: Node, topic: Topic): number => {
  * another reason.
  */
 export const previewPayment = async (node: Node, asked: Asked) => {
-  const lenient = readPayment(node, { ...asked, anyway: true, spendable: false });
+  const lenient = readLeniently(node, asked);
   if (!lenient.ok) return lenient;
   const { currency, draft } = lenient.value;
   const since = earliestNextDate(node, currency.topic);

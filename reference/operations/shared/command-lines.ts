@@ -1,9 +1,6 @@
 /** The subcommands that a node recommends in its refusals and warnings, as an operator types them. */
 import type { CommandLines } from '#reference/node/command-lines.ts';
 
-/** The replacement for `dialPeer` if the node does not run, or stops in a moment. */
-export const SYNC_WITH_PEER = 'npm run node sync peers HOST:PORT';
-
 export const commandLines: CommandLines = {
   claimHome: 'npm run node claim data DIR',
   claimAnyway: 'npm run node claim anyway data DIR',
@@ -17,3 +14,7 @@ export const commandLines: CommandLines = {
   openTopic: (topic, scope) => `npm run node open ${topic} ${scope}`,
   closeTopic: (topic) => `npm run node close ${topic}`,
 };
+
+/** Adapts advice for a node that stops in a moment, because the command `dial` needs a running node. */
+export const withSyncForDial = (advice: string): string =>
+  advice.replace(commandLines.dialPeer, 'npm run node sync peers HOST:PORT');

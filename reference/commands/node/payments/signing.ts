@@ -6,6 +6,7 @@ import { once } from 'node:events';
 import type { Node } from '#contracts/node.ts';
 import { despiteInterrupt, openNode, type OpenNode, type Wait } from '#reference/daemon/ask.ts';
 import type { Home } from '#reference/daemon/home/home.ts';
+import { withSyncForDial } from '#reference/operations/shared/command-lines.ts';
 import type { MethodAnswer } from '#reference/operations/shared/method.ts';
 import { short, toldTo } from '#reference/operations/shared/phrases.ts';
 import { printLine, printWarning } from '#reference/terminal/print.ts';
@@ -87,7 +88,10 @@ export const openToSign = (
   return {
     ...node,
     async show(answer, print, signedIn) {
-      const signed = answer.ok && signedIn(answer.value);
+      if (!answer.ok) {
+        return show(stopped ? { ...answer, reason: withSyncForDial(answer.reason) } : answer, args);
+      }
+      const signed = signedIn(answer.value);
       if (!signed) return show(answer, args, print);
       // From here on, an error of standard output must not make the command fail, or a script would sign again.
       process.stdout.removeAllListeners('error').on('error', () => {});

@@ -92,7 +92,7 @@ describe('a reviewed order', () => {
     expect(await review(payment())).toMatchObject({ state: 'unknown' });
   });
 
-  it('is refused during an own fork, and has a warning after the decision', async () => {
+  it('is refused during an own fork, and needs a confirmation after the decision', async () => {
     const { ann, cleo, pay, done, fork, decide, account, ready, review, sign } = await member();
     await pay(cleo, ann);
     const twin = await fork(2);
@@ -104,7 +104,9 @@ describe('a reviewed order', () => {
     });
     expect(account().spendable).toBe('0.00');
     await decide(await done(Promise.resolve(ann.council.checkpoint([twin]))));
-    const { order, warnings } = await ready(payment());
+    const { reason, anyway } = await review(payment());
+    expect(reason).toMatch(/could not spend.*choose "Review anyway"$/);
+    const { order, warnings } = await ready(anyway);
     expect(warnings).toEqual([expect.stringContaining('this key has a fork')]);
     expect(await sign(order)).toMatchObject({ state: 'paid' });
     expect(await sign(order)).toMatchObject({ state: 'duplicate' });

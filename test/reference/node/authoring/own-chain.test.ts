@@ -26,7 +26,7 @@ const digest = (sequence: number, topic: Topic = HOURS): Digest => ({
 });
 
 /** Ann's chain of three records, and two peers who are linked. */
-const chain = () => {
+const chain = (more = {}) => {
   const scheduler = createScheduler(0);
   const logged: string[] = [];
   let length = 3;
@@ -37,11 +37,13 @@ const chain = () => {
       monotonic: scheduler.now,
       log: (_level, event) => void logged.push(event),
     },
-    peers: () => [ben, mallory],
+    awaitedPeers: () => [ben, mallory],
+    awaitsDial: () => false,
     lengthOf: () => length,
     needsWitness: () => false,
     isRecovering: () => false,
     isClaimed: () => false,
+    ...more,
   });
   /** When it may sign, from now on. */
   const signs = () => {
@@ -84,6 +86,20 @@ describe('an author after a start', () => {
     expect(at).toEqual([]);
     scheduler.runUntil(DIGEST_WAIT_MS_MAX + 200);
     expect(at).toHaveLength(1);
+  });
+
+  it.each([
+    ['until it ends', 500, 500],
+    ['for a limited time', Infinity, DIGEST_WAIT_MS_MAX],
+  ])('waits for a dial %s, and only before the first record', (_, dialMs, signedAtMs) => {
+    const { scheduler, signs } = chain({
+      awaitedPeers: () => [],
+      awaitsDial: () => scheduler.now() < dialMs,
+    });
+    const at = signs();
+    scheduler.runUntil(5_000);
+    expect(at).toEqual([signedAtMs]);
+    expect(signs()).toEqual([scheduler.now()]);
   });
 
   it('is held up by a liar once and no longer, however much it claims and however often', () => {

@@ -127,9 +127,9 @@ describe('a payment', () => {
   });
 
   it('to a new account says that it is new, once', async () => {
-    expect((await pay(dana, '1')).out).toContain(`...${dana.slice(-8)} is new here`);
-    expect((await pay(`...${dana.slice(-8)}`, '1', 'HOURS')).out).not.toContain('is new');
-    expect((await pay(dana.slice(0, 20), '7', '€')).out).toContain('7 eur');
+    expect((await pay(dana, '1', 'anyway')).out).toContain(`...${dana.slice(-8)} is new here`);
+    expect((await pay(`...${dana.slice(-8)}`, '1', 'HOURS', 'anyway')).out).not.toContain('is new');
+    expect((await pay(dana.slice(0, 20), '7', '€', 'anyway')).out).toContain('7 eur');
   });
 
   it('needs a memo that is no option', async () => {
