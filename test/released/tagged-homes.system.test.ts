@@ -13,36 +13,43 @@ const type = (home: string, ...words: readonly string[]) =>
 const ask = async (home: string, ...words: readonly string[]) =>
   resultOf(await type(home, ...words));
 
-// A payment covers a line of a list for 20 days only.
 beforeEach(() => void vi.setSystemTime(stoppedAtMs(VERSION)));
 afterEach(() => void vi.useRealTimers());
 
 describe(`the list that ${VERSION} has paid`, () => {
   let bob: string;
   let list: string;
-  const pay = async (): Promise<unknown> => {
-    const { code, out } = await type(bob, 'pay', 'from', list);
+  const pay = async (...words: readonly string[]): Promise<unknown> => {
+    const { code, out } = await type(bob, 'pay', 'from', list, ...words);
     return { ...JSON.parse(out), code };
   };
   beforeEach(async () => {
+    // The payments are then more than 12 hours old.
+    vi.useRealTimers();
     bob = await ownedHome(VERSION, 'bob');
     list = join(bob, '../list.csv');
   });
 
   it('is not paid twice, and an added line is paid', async () => {
     const before = await ask(bob, 'balances');
-    expect(await pay()).toMatchObject({ code: 0, result: { ids: [], skipped: LINES } });
+    expect(await pay('as-paid', 'all')).toMatchObject({
+      code: 0,
+      result: { ids: [], skipped: LINES },
+    });
     expect(await ask(bob, 'balances')).toEqual(before);
 
     // The second line repeats a paid one, and one payment covers only one line.
     appendFileSync(list, 'alice,0.01,egg 41,2026-12-30\nalice,0.01,egg 1,2026-12-30\n');
     const ids = [expect.any(String), expect.any(String)];
-    expect(await pay()).toMatchObject({ code: 0, result: { ids, skipped: LINES } });
+    expect(await pay('as-paid', 'all')).toMatchObject({ code: 0, result: { ids, skipped: LINES } });
   });
 
-  it('does not cover a line with another date', async () => {
+  it('has tags that tell equal lines from one with another date', async () => {
     writeFileSync(list, readFileSync(list, 'utf8').replace('2026-12-30', '2026-12-31'));
-    expect(await pay()).toMatchObject({ code: 1, status: 'list_doubtful', doubts: [{ line: 2 }] });
+    const doubts = Array.from({ length: LINES }, (_, at) => ({
+      earlier: [{ differs: at === 0 ? 'columns' : null }],
+    }));
+    expect(await pay()).toMatchObject({ code: 1, status: 'list_doubtful', doubts });
   });
 });
 

@@ -51,7 +51,11 @@ export const paymentMethods = {
     payment,
     previewPayment,
   ),
-  'ledger.pay.check': method('checks a list of payments, and pays nothing', paymentList, checkList),
+  'ledger.pay.check': method(
+    'checks a list of payments as `pay from` does, and pays nothing; `days` has no effect',
+    paymentList,
+    checkList,
+  ),
   'ledger.pay.list': change(
     'pays a batch of the payments that `ledger.pay.check` checked',
     paymentBatch,

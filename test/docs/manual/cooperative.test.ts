@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { NAME_LENGTH_MAX } from '#reference/layers/shared/names/names.ts';
 import { CLOCKS_DIFFER_MS_MAX } from '#reference/node/peers/clocks.ts';
+import { RECENT_HOURS } from '#reference/operations/payments/list/match.ts';
 import { createSigner } from '#reference/layers/records/signer.ts';
 import { cleanUp, inProcess, temporary } from '#test/support/command.ts';
 import { textOf } from '#test/support/text.ts';
@@ -21,7 +22,7 @@ it.each([
   `at most ${NAME_LENGTH_MAX} characters`,
   `up to ${CLOCKS_DIFFER_MS_MAX / 60_000} minutes`,
   `| up to ${constantOf('node/founding-trust.ts', 'MUTUAL_MEMBERS_MAX')} |`,
-  `in the last ${constantOf('commands/node/payments/list/commands.ts', 'DAYS')} days`,
+  `a payment of the last ${RECENT_HOURS} hours`,
 ])('has the number of the code in "%s"', (words) => {
   expect(prose).toContain(words);
 });

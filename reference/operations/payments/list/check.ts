@@ -1,8 +1,10 @@
 /** The method `ledger.pay.check`, which reports what a list of payments would do. It pays nothing. */
 import * as z from 'zod';
+import { ledgerTopic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { accepted, refused } from '#contracts/outcome.ts';
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
+import { CLOCKS_DIFFER_MS_MAX } from '#reference/node/peers/clocks.ts';
 import { keyWarningOf, paysUnspendably, refusalIfReplaced } from '../../credit/forks.ts';
 import { overLimit } from '../../credit/refusals.ts';
 import { formatAmount, parseAmount } from '../../shared/amounts.ts';
@@ -15,20 +17,27 @@ import { earlierPayments, transfersOf, type Earlier } from '../earlier.ts';
 import { payment } from '../pay.ts';
 import { createFindMember, createFindPayee } from '../payee.ts';
 import { createObjections } from './columns.ts';
-import { matchLines, type Match } from './match.ts';
+import { matchLines, type Aged, type Match } from './match.ts';
 import { createCountSigned } from './pay.ts';
 
-const DAY_MS = 86_400_000;
+/** The moment of a check: its time, and the length of each of this member's chains. */
+const cursorSchema = z.strictObject({ now: z.number(), lengths: z.record(z.string(), z.int()) });
+
+type Cursor = z.infer<typeof cursorSchema>;
 
 export const paymentList = z.strictObject({
   /** Each payment is validated separately, so that the answer can name every wrong one. */
   payments: z.array(z.record(z.string(), z.json())).min(1).max(LIST_PAYMENTS_MAX),
-  /** A payment that this member has signed within this number of days is not made again. */
+  /** It has no effect, because earlier payments of any age matter. */
   days: z.int().min(0).optional(),
   /** The headings of the columns that are not read, in lower case. */
   columns: z.array(z.string()).optional(),
   /** The text above the column headings. */
   title: z.string().optional(),
+  /** Whether every line is new, whatever was paid before. */
+  anyway: z.boolean().optional(),
+  /** The `cursor` of an earlier check. The lines are then compared only with payments that it has not seen. */
+  after: cursorSchema.optional(),
 });
 
 const listed = payment.omit({ once: true, spendable: true }).extend({
@@ -162,13 +171,52 @@ const createNumbering = (payments: readonly Earlier[]) => {
       .reduce((sum, each) => sum + each, add(state, transfers[0]!, memo));
 };
 
+const cursorOf = (node: Node): Cursor => {
+  const keys = node.council.keysOf(node.did);
+  const lengths = node.network.genesis.currencies.flatMap(({ name }) => {
+    const topic = ledgerTopic(name);
+    const clock = node.knowledge(topic).clock();
+    return keys.map((key) => [`${topic} ${key}`, clock.get(key) ?? 0] as const);
+  });
+  return { now: node.now(), lengths: Object.fromEntries(lengths) };
+};
+
+const withAges = (node: Node, payments: readonly Earlier[], now: number): readonly Aged[] => {
+  // If the clock is certainly behind and no peer has sent its time, `now` stands still at the kit's earliest date.
+  const { isSure, peers } = node.clock();
+  const isTimeUnknown = isSure && peers.length === 0;
+  return payments.map((each) => {
+    const isAgeUnknown = isTimeUnknown || each.timestamp > now + CLOCKS_DIFFER_MS_MAX;
+    return { ...each, ageMs: isAgeUnknown ? null : Math.max(0, now - each.timestamp) };
+  });
+};
+
+/**
+ * The payments that a check has not seen, with their age at that check. One with a later date was signed while the list
+ * was being paid, so it is recent however long that takes.
+ */
+const paymentsAfter = (
+  node: Node,
+  payments: readonly Earlier[],
+  { now, lengths }: Cursor,
+): readonly Aged[] =>
+  payments.flatMap((each) => {
+    const { topic, author, sequence } = node.judged(each.id).record;
+    const isSeen = sequence <= (lengths[`${topic} ${author}`] ?? 0);
+    return isSeen ? [] : [{ ...each, ageMs: Math.max(0, now - each.timestamp) }];
+  });
+
 /** Checks a list. If it has wrong or doubtful payments, the answer names only those. */
 export const checkList = (node: Node, asked: z.infer<typeof paymentList>) => {
-  const since = asked.days === undefined ? null : node.now() - asked.days * DAY_MS;
+  const since = asked.anyway ? null : 0;
   const earlier = since === null ? [] : earlierPayments(node, since);
+  const cursor = cursorOf(node);
+  const aged = asked.after
+    ? paymentsAfter(node, earlier, asked.after)
+    : withAges(node, earlier, cursor.now);
   const read = asked.payments.map(createReadLine(node, asked.columns ?? []));
   const fine = read.flatMap((each) => (each.ok ? [each.value] : []));
-  const matches = matchLines(fine, asked.title ?? '', earlier, node.tags);
+  const matches = matchLines(fine, asked.title ?? '', aged, node.tags);
   const lines = fine.map((line, at) => ({ ...line, match: matches[at]! }));
 
   const faults = [
@@ -184,7 +232,8 @@ export const checkList = (node: Node, asked: z.infer<typeof paymentList>) => {
       reason: `entry ${short(first!.id)} may have paid it already`,
     })),
   ];
-  if (wrong.length > 0) return ok({ wrong, doubts, signed: 0, since, payments: [], totals: [] });
+  if (wrong.length > 0)
+    return ok({ wrong, doubts, signed: 0, since, cursor, payments: [], totals: [] });
 
   const totals = [...new Set(lines.map(({ currency }) => currency.name))].map((name) =>
     totalOf(
@@ -204,6 +253,8 @@ export const checkList = (node: Node, asked: z.infer<typeof paymentList>) => {
      * The caller passes this and `nth` below in `once` of `ledger.pay`. It is null if earlier payments do not matter.
      */
     since,
+    /** If `ledger.pay.list` reports `paid_already`, the caller checks the due lines again, with this as `after`. */
+    cursor,
     payments: lines.map((line) => {
       const { match, note } = line;
       const paid = match.state === 'paid' ? match.earlier : undefined;

@@ -1,6 +1,6 @@
 /**
  * The method `ledger.pay.settle`. It stores that a person has declared doubtful lines of a list to be paid, so that the
- * same list causes no more questions.
+ * same list causes no more questions while those payments are recent.
  */
 import * as z from 'zod';
 import type { Node } from '#contracts/node.ts';

@@ -6,7 +6,7 @@
 import { datesIn } from './dates.ts';
 
 /** A spreadsheet may have turned one memo into another if a `whole` key of one is among the keys of the other. */
-export interface Spellings {
+interface Spellings {
   /** What the memo may mean. `1,250` means 1.25 or 1250. */
   readonly whole: readonly string[];
   /**
@@ -119,11 +119,43 @@ const ofEncoding = (memo: string): Spellings => {
 };
 
 /** The spellings of a memo. The caller must have removed invisible characters from `memo`. */
-export const spellingsOf = (memo: string): Spellings => {
+const spellingsOf = (memo: string): Spellings => {
   const text = folded(memo);
   const all = [...ofValue(text), ofFormula(text), ofEncoding(memo)];
   return {
     whole: [...new Set([`text ${text}`, ...all.flatMap(({ whole }) => whole)])],
     lossy: [...new Set(all.flatMap(({ lossy }) => lossy))],
   };
+};
+
+const SEPARATORS = [' ', '.', '/', '-'];
+/** Matches a date whose order is unknown, such as `05/09/27`. The groups are its first number and its separator. */
+const UNORDERED_DATE = /^\D*(\d\d?)([ ./-]) ?(?:\d\d?|\p{L}+)[ ./-]+\d+$/u;
+
+const keysIn = (
+  forms: readonly string[],
+  whole: readonly string[],
+  lossy: readonly string[],
+): readonly string[] =>
+  forms.flatMap((form) => [
+    ...whole.map((key) => `${form} whole ${key}`),
+    ...lossy.map((key) => `${form} lossy ${key}`),
+  ]);
+
+/**
+ * The keys under which a payment with this memo is indexed. Without `mayBeReordered`, a date matches one with the same
+ * separator only if both begin with the same number. The caller must have removed invisible characters from `memo`.
+ */
+export const paymentKeys = (memo: string, mayBeReordered: boolean): readonly string[] => {
+  const { whole, lossy } = spellingsOf(memo);
+  const [, first, separator] = (mayBeReordered ? null : UNORDERED_DATE.exec(memo)) ?? [];
+  return keysIn(separator ? [separator, `${Number(first)}${separator}`] : ['any'], whole, lossy);
+};
+
+/** The keys with which a line searches among `paymentKeys`. Two lossy spellings do not match each other. */
+export const lineKeys = (memo: string): readonly string[] => {
+  const { whole, lossy } = spellingsOf(memo);
+  const [, first, separator] = UNORDERED_DATE.exec(memo) ?? [];
+  const forms = SEPARATORS.map((each) => (each === separator ? `${Number(first)}${each}` : each));
+  return keysIn(['any', ...forms], [...whole, ...lossy], whole);
 };

@@ -46,7 +46,7 @@ describe('a clock that is a year ahead', () => {
     expect(last.slice(1)).toEqual([undefined, undefined, undefined]);
     expect(await pay(cluster, ann, ben)).toBe(0);
     const payments = [{ to: ben.did, amount: '0.01' }];
-    const list = await runMethod(nodeOf(ann), 'ledger.pay.check', { payments, days: 20 });
+    const list = await runMethod(nodeOf(ann), 'ledger.pay.check', { payments });
     expect(list).toMatchObject({ value: { payments: [{ paid: expect.any(String) }] } });
     cluster.setClock(0, 0);
     await run(cluster, 12_000);

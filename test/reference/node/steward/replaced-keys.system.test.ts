@@ -118,7 +118,7 @@ describe('a replaced key', () => {
       { to: by.did, amount: '50' },
       ...Array.from({ length: 50 }, () => ({ to: places[1].did, amount: '0.01' })),
     ];
-    const list = (await ask('ledger.pay.check', { payments, days: 20 })) as {
+    const list = (await ask('ledger.pay.check', { payments })) as {
       payments: { paid: string | null }[];
     };
     expect(list.payments.filter(({ paid }) => paid !== null)).toEqual([list.payments[0]]);

@@ -2,8 +2,8 @@
  * `node pay from FILE`: pays a list of payments. The whole list is checked first, and nothing is paid if one line is
  * wrong or doubtful (a possible duplicate).
  *
- * The command may be repeated, also after an interruption: a payment that is in the payer's history of the last `DAYS`
- * days is not made twice. That period is shorter than a month, so a monthly list is paid each time.
+ * The command may be repeated, also after an interruption. A line that was paid in the last `RECENT_HOURS` hours is
+ * skipped. One that was paid before that is doubtful, because the same list may be due again.
  */
 import chalk from 'chalk';
 import { Fault } from '#contracts/faults.ts';
@@ -12,6 +12,7 @@ import { openNode, type OpenNode } from '#reference/daemon/ask.ts';
 import type { Home } from '#reference/daemon/home/home.ts';
 import { keyWarningLines } from '#reference/operations/credit/advice.ts';
 import type { ResultOf } from '#reference/operations/methods.ts';
+import { RECENT_HOURS } from '#reference/operations/payments/list/match.ts';
 import { BATCH_PAYMENTS_MAX } from '#reference/operations/shared/limits.ts';
 import { toldTo } from '#reference/operations/shared/phrases.ts';
 import { unitText } from '#reference/operations/shared/units.ts';
@@ -23,10 +24,9 @@ import { nearest, type ParsedArgs } from '#reference/terminal/words.ts';
 import { printError, printWarning } from '#reference/terminal/print.ts';
 import { show } from '../../subcommand.ts';
 import { canConfirm, confirm } from '../confirm.ts';
-import { askAbout, readAnswers, type Answers } from './doubts.ts';
+import { askAbout, hasUnknownAge, readAnswers, type Answers } from './doubts.ts';
 import { readList, type Listed, type PaymentList } from './read.ts';
 
-const DAYS = 20;
 const ANSWER_WORDS = ['as-new', 'as-paid'];
 
 type Check = ResultOf<'ledger.pay.check'>;
@@ -81,35 +81,50 @@ const printList = (listed: readonly Listed[], { payments, totals }: Check): read
 ];
 
 /**
- * Makes the function that checks the list. The answer `all` applies only to the doubtful lines of the first check,
+ * Makes the functions that check the list. The answer `all` applies only to the doubtful lines of the first check,
  * because the user has not seen later ones.
  */
 const createCheck = (
   node: OpenNode,
   { payments, columns, title }: PaymentList,
-  answers: Answers,
-  days: number | undefined,
-): (() => Promise<Outcome<Check, string>>) => {
-  const settled = new Map(answers.named);
-  let { others } = answers;
-  const check = async (): Promise<Outcome<Check, string>> => {
-    const lines = payments.map(({ cells, unread, inner }, index) => ({
-      to: '',
-      amount: '',
-      ...cells,
-      ...(unread.length > 0 && { unread: [...unread] }),
-      ...(inner.length > 0 && { inner: [...inner] }),
-      ...(settled.has(index) && { settled: settled.get(index)! }),
-    }));
-    const params = { payments: lines, days, columns: [...columns], title };
-    const checked = await node.ask('ledger.pay.check', params);
-    const answer = others;
-    others = undefined;
-    if (!answer || !checked.ok || checked.value.doubts.length === 0) return checked;
-    for (const { index } of checked.value.doubts) settled.set(index, answer);
-    return check();
+  { named, others }: Answers,
+  anyway: boolean,
+) => {
+  const settled = new Map(named);
+  /** Checks the payments with these indexes. With `after`, only what was signed since that check matters. */
+  const some = (
+    indexes: readonly number[],
+    after?: Check['cursor'],
+  ): Promise<Outcome<Check, string>> => {
+    const lines = indexes.map((index) => {
+      const { cells, unread, inner } = payments[index]!;
+      return {
+        to: '',
+        amount: '',
+        ...cells,
+        ...(unread.length > 0 && { unread: [...unread] }),
+        ...(inner.length > 0 && { inner: [...inner] }),
+        ...(settled.has(index) && { settled: settled.get(index)! }),
+      };
+    });
+    return node.ask('ledger.pay.check', {
+      payments: lines,
+      columns: [...columns],
+      title,
+      anyway,
+      after,
+    });
   };
-  return check;
+  const all = async (): Promise<Outcome<Check, string>> => {
+    const checked = await some([...payments.keys()]);
+    if (!others || !checked.ok || checked.value.doubts.length === 0) return checked;
+    const { doubts } = checked.value;
+    // A payment of unknown age may come from this very command, a minute ago.
+    if (others === 'new' && doubts.some(hasUnknownAge)) return checked;
+    for (const { index } of doubts) settled.set(index, others);
+    return some([...payments.keys()]);
+  };
+  return { all, some };
 };
 
 /** Stores which doubtful lines a person has called paid. */
@@ -138,14 +153,15 @@ const dueIn = (listed: readonly Listed[], { payments }: Check) =>
   });
 
 /**
- * Signs batch after batch, until all is paid or Ctrl-C is pressed. If another command signs meanwhile, the list is
- * checked again. Returns the ids of the new entries, and the number of connected peers.
+ * Signs batch after batch, until all is paid or Ctrl-C is pressed. If another command signs meanwhile, the lines that
+ * were due are compared with all payments since the first check. Returns the ids of the new entries, and the number of
+ * connected peers.
  */
 const payAll = async (
   node: OpenNode,
   listed: readonly Listed[],
   first: Check,
-  checkAgain: () => Promise<Outcome<Check, string>>,
+  checkAgain: ReturnType<typeof createCheck>['some'],
   interrupt: AbortSignal,
 ) => {
   const isOnce = first.since !== null;
@@ -154,8 +170,12 @@ const payAll = async (
   let due = dueIn(listed, first);
   let [peers, isRunning] = [0, false];
   const count = due.length;
-  const soFar = (): string =>
-    `${count - due.length} of ${count} are paid; ${isOnce ? 'type the same again for the rest' : 'take these out of the list before you type it again'}`;
+  const indexes = first.payments.flatMap(({ paid }, index) => (paid === null ? [index] : []));
+  const unpaid = indexes.map((index) => listed[index]!);
+  const advice = isOnce
+    ? `type the same again for the rest, within ${RECENT_HOURS} hours`
+    : 'take these out of the list before you type it again';
+  const soFar = (): string => `${count - due.length} of ${count} are paid; ${advice}`;
   while (due.length > 0) {
     if (interrupt.aborted) return refused('stopped', soFar());
     const payments = due.slice(0, BATCH_PAYMENTS_MAX);
@@ -170,17 +190,17 @@ const payAll = async (
     if (refusal.status !== 'paid_already') {
       return refused(refusal.status, `${refusal.reason}. ${soFar()}`);
     }
-    const again = await checkAgain();
+    const again = await checkAgain(indexes, first.cursor);
     if (!again.ok) return refused(again.status, `${again.reason}. ${soFar()}`);
     const [wrong] = again.value.wrong;
     if (wrong) {
       return refused(
         'list_wrong',
-        `line ${listed[wrong.index]!.line}: ${wrong.reason}. ${soFar()}`,
+        `line ${unpaid[wrong.index]!.line}: ${wrong.reason}. ${soFar()}`,
       );
     }
     ({ signed } = again.value);
-    due = dueIn(listed, again.value);
+    due = dueIn(unpaid, again.value);
   }
   return accepted({ ids, elsewhere: count - ids.length, peers, isRunning });
 };
@@ -192,7 +212,8 @@ const warnOfSkipped = (skipped: number, lines: number): void => {
       ? 'nothing is paid, because all lines are'
       : `${skipped} of ${lines} lines ${skipped === 1 ? 'is' : 'are'}`;
   printError(
-    `${chalk.yellow('paid_already')}: ${what} in your history of the last ${DAYS} days. The word "anyway" pays the whole list again. For a list of each week, put the week into the memos`,
+    `${chalk.yellow('paid_already')}: ${what} paid already. The word "anyway" pays the whole list again. ` +
+      'For a weekly list, put the year and the week into the memos',
   );
 };
 
@@ -215,11 +236,11 @@ export const payList = async (home: Home, args: ParsedArgs): Promise<number> => 
   const listed = list.payments;
   const answers = readAnswers(args, list);
   await using node = openNode(home);
-  const check = createCheck(node, list, answers, values.has('anyway') ? undefined : DAYS);
+  const check = createCheck(node, list, answers, values.has('anyway'));
   const interrupt = new AbortController();
   const stop = (): void => interrupt.abort();
   try {
-    const checked = await check();
+    const checked = await check.all();
     if (!checked.ok) return show(checked, args);
     const { wrong, doubts, totals } = checked.value;
     if (doubts.length > 0) return askAbout(file, list, doubts, args);
@@ -232,7 +253,8 @@ export const payList = async (home: Home, args: ParsedArgs): Promise<number> => 
     const equal = payments.filter(({ paid }, at) => paid && answers.named.get(at) === 'new');
     if (equal.length > 0) {
       printWarning(
-        `"as-new" pays no line that equals an earlier payment: ${someOf(equal.map(({ line }) => `line ${line}`))}. To pay one again, type it as a single payment`,
+        `"as-new" pays no line that equals a payment of the last ${RECENT_HOURS} hours: ` +
+          `${someOf(equal.map(({ line }) => `line ${line}`))}. To pay one again, type it as a single payment`,
       );
     }
     if (!values.has('json')) show(checked, args, (value) => printList(listed, value));
@@ -251,7 +273,7 @@ export const payList = async (home: Home, args: ParsedArgs): Promise<number> => 
     if (!stored.ok) return show(stored, args);
     // A second Ctrl-C ends the process.
     process.once('SIGINT', stop);
-    const paid = await payAll(node, listed, checked.value, check, interrupt.signal);
+    const paid = await payAll(node, listed, checked.value, check.some, interrupt.signal);
     if (!paid.ok) {
       const code = show(paid, args);
       return paid.status === 'stopped' ? EXIT.interrupted : code;

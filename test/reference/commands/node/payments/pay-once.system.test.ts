@@ -1,14 +1,17 @@
 /** `pay from` never guesses: it pays no line twice, skips none that is new, and asks where it cannot know. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
+import type { Node } from '#contracts/node.ts';
 import { ask as askNode } from '#reference/daemon/ask.ts';
 import { homeAt } from '#reference/daemon/home/home.ts';
+import { methods, runMethod } from '#reference/operations/methods.ts';
 import {
   cleanUp,
   inProcess,
   refusal,
   resultOf,
+  run,
   start,
   temporary,
   until,
@@ -16,6 +19,10 @@ import {
 import { runIn, today } from '#test/support/released-commands.ts';
 
 afterAll(cleanUp);
+afterEach(() => {
+  vi.useRealTimers();
+  vi.restoreAllMocks();
+});
 
 /** alice, the treasurer, in a new cooperative with bob, cleo and May. */
 const found = async () => {
@@ -66,10 +73,17 @@ describe('a doubtful line', () => {
     const asked = await pay(week(21, '2026-12-22,cleo,4,cleaning'));
     expect(asked).toMatchObject({ code: 1, out: '' });
     expect(asked.err).toMatch(
-      /^list_doubtful: nothing is paid: 1 line .*\nline 2: 3.00 hours to bob\n +now: +"shop", date: 2026-12-21\n +earlier: "shop", paid 2\d{3}-.*entry [0-9a-f]{8}\n[^]*as-new 2.*\n.*as-paid 2.*\n.*as-new all.*\n.*as-paid all/,
+      /^list_doubtful: nothing is paid: 1 line .*\nline 2: 3.00 hours to bob\n +now: +"shop", date: 2026-12-21\n +earlier: "shop", paid 0 minutes ago \(2\d{3}-.*entry [0-9a-f]{8}, other columns or title\n[^]*as-new 2.*\n.*as-paid 2.*\n.*as-new all.*\n.*as-paid all/,
     );
     const earlier = [
-      { id: expect.any(String), timestamp: expect.any(Number), memo: 'shop', isGivenBack: false },
+      {
+        id: expect.any(String),
+        timestamp: expect.any(Number),
+        memo: 'shop',
+        isGivenBack: false,
+        ageMs: expect.any(Number),
+        differs: 'columns',
+      },
     ];
     expect(JSON.parse((await pay(week(21), 'dry', 'json')).out).doubts).toEqual([
       {
@@ -152,6 +166,145 @@ describe('a doubtful line', () => {
     expect(await check({ settled: 'new' })).toMatchObject({
       value: { payments: [{ paid: null, nth: 2 }] },
     });
+  });
+});
+
+describe('a list that was paid before', () => {
+  const wait = (hours: number) => vi.setSystemTime(Date.now() + hours * 3_600_000);
+  const WEEK_HOURS = 7 * 24;
+  const SHOP = 'to,amount,memo\nbob,1,shop\n';
+  /** More identical lines than one batch holds. */
+  const LONG = `to,amount,memo\n${'bob,0.01,shop\n'.repeat(210)}`;
+
+  /** Calls `act` after the next batch of payments. */
+  const afterBatch = (act: (node: Node) => unknown) => {
+    const method = methods['ledger.pay.list'];
+    const { run } = method;
+    vi.spyOn(method, 'run').mockImplementationOnce(async (node, params) => {
+      const answer = await run(node, params);
+      await act(node);
+      return answer;
+    });
+  };
+  const interrupt = () => afterBatch(() => process.listeners('SIGINT').at(-1)!('SIGINT'));
+
+  it('is skipped for 12 hours, and doubtful ever after, also for a program', async () => {
+    const { home, pay, outcome } = await found();
+    await pay(SHOP);
+    wait(11 + 59 / 60);
+    expect([await outcome(SHOP), await outcome(SHOP, 'as-new', '2')]).toEqual([0, 0]);
+    for (const [hours, age] of [
+      [2 / 60, '12 hours'],
+      [156, '7 days'],
+      [14 * 24, '21 days'],
+      [379 * 24, '400 days'],
+    ] as const) {
+      wait(hours);
+      const err = expect.stringContaining(`line 2: the same was paid ${age} ago\n`);
+      expect(await pay(SHOP)).toEqual({ code: 1, out: '', err });
+    }
+    for (const more of [{}, { days: 20 }]) {
+      const params = { payments: [{ to: 'bob', amount: '1', memo: 'shop' }], ...more };
+      expect(await askNode(homeAt(home), 'ledger.pay.check', params)).toMatchObject({
+        value: { wrong: [{ index: 0 }], payments: [] },
+      });
+    }
+    expect(await outcome(`${SHOP}cleo,1,shop`, 'as-paid', '2')).toBe(1);
+    expect(await outcome(SHOP)).toEqual([2]);
+    expect([await outcome(SHOP, 'as-new', '2'), await outcome(SHOP, 'as-new', '2')]).toEqual([
+      1, 0,
+    ]);
+    expect(await outcome(SHOP, 'anyway')).toBe(1);
+  });
+
+  it('stops a process a day later', async () => {
+    const { home, pay, save } = await found();
+    await pay(SHOP);
+    const env = {
+      NODE_OPTIONS: '--import=data:text/javascript,Date.now=(now=>()=>now()+864e5)(Date.now)',
+    };
+    const { code, err } = await run(['node', 'pay', 'from', save(SHOP), 'data', home], { env });
+    expect({ code, err }).toEqual({
+      code: 1,
+      err: expect.stringMatching(/^list_doubtful[^]*24 hours ago/),
+    });
+  });
+
+  it('is paid each week after "as-new all", also with interruptions', async () => {
+    const { ask, pay, outcome } = await found();
+    await pay(LONG);
+    wait(WEEK_HOURS);
+    interrupt();
+    expect((await pay(LONG, 'as-new', 'all')).err).toMatch(/200 of 210 are paid.* within 12 hours/);
+    wait(11);
+    expect([await outcome(LONG, 'as-new', 'all'), await outcome(LONG, 'as-new', 'all')]).toEqual([
+      10, 0,
+    ]);
+
+    wait(WEEK_HOURS);
+    interrupt();
+    await pay(LONG, 'as-new', 'all');
+    wait(13);
+    expect((await pay(LONG)).err.split('\n').slice(-11, -8)).toEqual([
+      'Nothing is paid, because:',
+      '  lines 2-201: the same was paid 13 hours ago',
+      '  lines 202-211: the same was paid 8 days ago',
+    ]);
+    const answer = ['as-paid', '2-201', 'as-new', 'all'];
+    expect([await outcome(LONG, ...answer), await outcome(LONG, ...answer)]).toEqual([10, 0]);
+    expect((await ask('balances')).out).toMatch(/^bob +\+6\.30/m);
+  });
+
+  it.each([
+    ['at once', 0],
+    ['after a sleep of 13 hours', 13],
+    ['after the clock was set back', -13],
+  ])('keeps its answers if another command pays one of its lines %s', async (_, hours) => {
+    const { ask, pay, outcome } = await found();
+    await pay(LONG);
+    wait(WEEK_HOURS);
+    afterBatch((node) => {
+      wait(hours);
+      return runMethod(node, 'ledger.pay', { to: 'bob', amount: '0.01', memo: 'shop' });
+    });
+    expect(await outcome(LONG, 'as-new', 'all')).toBe(209);
+    expect((await ask('balances')).out).toMatch(/^bob +\+4\.20/m);
+  });
+
+  it('needs line numbers if its payment is dated in the future', async () => {
+    const { pay, outcome } = await found();
+    wait(WEEK_HOURS);
+    await pay(SHOP);
+    vi.useRealTimers();
+    const { err } = await pay(SHOP, 'as-new', 'all');
+    expect(err).toMatch(/line 2: the same was paid at an unknown time\n.*needs line numbers/);
+    expect([await outcome(SHOP, 'as-paid', 'all'), await outcome(SHOP, 'as-new', '2')]).toEqual([
+      0, 1,
+    ]);
+  });
+
+  it('is doubtful if the clock is certainly behind, because the time stands still', async () => {
+    const { pay, outcome } = await found();
+    vi.setSystemTime('2001-01-01');
+    expect(await outcome(SHOP)).toBe(1);
+    wait(WEEK_HOURS);
+    expect((await pay(SHOP)).err).toMatch(/^list_doubtful[^]*at an unknown time/);
+  });
+
+  it('says that a payment was given back', async () => {
+    const { root, home, ask, pay } = await found();
+    const [id] = resultOf<{ ids: string[] }>(await pay(SHOP, 'json')).ids;
+    const bob = (...words: string[]) => inProcess(...words, 'data', join(root, 'bob'));
+    const file = join(root, 'books.jsonl');
+    await bob('join', join(home, 'network.json'));
+    await ask('export', file);
+    await bob('import', file);
+    await bob('refund', id!);
+    await bob('export', `${file}.2`);
+    await ask('import', `${file}.2`);
+    expect((await pay(SHOP)).out).toContain('paid already, given back since');
+    wait(WEEK_HOURS);
+    expect((await pay(SHOP)).err).toMatch(/^list_doubtful[^]*7 days ago.*given back since/);
   });
 });
 

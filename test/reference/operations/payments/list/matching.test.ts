@@ -2,7 +2,8 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { RecordId } from '#contracts/identifiers.ts';
-import { matchLines, type Line } from '#reference/operations/payments/list/match.ts';
+import type { Earlier } from '#reference/operations/payments/earlier.ts';
+import { matchLines, tagsOf, type Line } from '#reference/operations/payments/list/match.ts';
 
 type Row = string | (Partial<Line> & { memo: string });
 
@@ -18,37 +19,50 @@ const dated = (memo: string, day: string, more?: Partial<Line>): Row => ({
   ...more,
 });
 
+const HOUR_MS = 3_600_000;
+const WEEK_HOURS = 7 * 24;
+const answered = (settled: Line['settled'], memo = 'shop'): Row => ({ memo, settled });
+
 /** The payments and tags of one member. */
 const createBooks = () => {
   const stored = new Map<RecordId, readonly string[]>();
   const tags = { get: (id: RecordId) => stored.get(id) ?? [], set: () => Promise.resolve() };
-  const payments: Parameters<typeof matchLines>[2][number][] = [];
-  const match = (rows: readonly Row[], title = '') =>
-    matchLines(rows.map(lineOf), title, payments, tags);
+  const payments: Earlier[] = [];
+  let now = 0;
+  const match = (rows: readonly Row[], title = '') => {
+    const aged = payments.map((each) => ({ ...each, ageMs: now - each.timestamp }));
+    return matchLines(rows.map(lineOf), title, aged, tags);
+  };
   return {
     match,
+    payments,
+    wait: (hours: number) => void (now += hours * HOUR_MS),
     states: (rows: readonly Row[], title = '') => match(rows, title).map(({ state }) => state),
-    /** Pays the first `count` new lines. */
+    /** Stores the answers, and pays the first `count` new lines. */
     pay(rows: readonly Row[], title = '', count = Infinity) {
       for (const [at, each] of match(rows, title).entries()) {
+        if (each.state === 'paid' && each.tag) {
+          stored.set(each.earlier.id, [...tagsOf(tags, each.earlier), each.tag]);
+        }
         if (each.state !== 'new' || count-- <= 0) continue;
         const { memo, transfers } = lineOf(rows[at]!);
         const id = String(payments.length) as RecordId;
-        payments.push({ id, timestamp: 0, transfer: transfers[0]!, memo, isGivenBack: false });
+        payments.push({ id, timestamp: now, transfer: transfers[0]!, memo, isGivenBack: false });
         if (each.tag) stored.set(id, [each.tag]);
       }
     },
   };
 };
 
-const after = (paid: readonly Row[], rows: readonly Row[]) => {
+const after = (paid: readonly Row[], rows: readonly Row[], hours = 0) => {
   const books = createBooks();
   books.pay(paid);
+  books.wait(hours);
   return books.states(rows);
 };
-const bothWays = (one: string, other: string) => [
-  ...after([one], [other]),
-  ...after([other], [one]),
+const bothWays = (one: string, other: string, hours = 0) => [
+  ...after([one], [other], hours),
+  ...after([other], [one], hours),
 ];
 
 it.each([
@@ -90,7 +104,11 @@ it.each([
   ['- eggs', '#NAME?'],
   ['Jörg', 'JÃ¶rg', 'J?rg', 'J\uFFFDrg'],
 ])('%j is doubtful beside its other spellings', (memo, ...saved) => {
-  expect(saved.filter((other) => bothWays(memo, other).join() !== 'doubtful,doubtful')).toEqual([]);
+  for (const hours of [0, 400 * 24]) {
+    expect(
+      saved.filter((other) => bothWays(memo, other, hours).join() !== 'doubtful,doubtful'),
+    ).toEqual([]);
+  }
 });
 
 it('memos that no spreadsheet turns into each other need no question', () => {
@@ -147,6 +165,148 @@ it('a list that was interrupted anywhere asks nothing, and has exactly its rest 
       expect(books.states(rows, title)).toEqual(rows.map((_, at) => (at < count ? 'paid' : 'new')));
     }),
   );
+});
+
+it('answers pay each line once, wherever the list is interrupted and whatever was paid last week', async () => {
+  const row = fc.record({
+    memo: fc.constantFrom('7.1', '7.10', 'shop'),
+    unread: fc.constantFrom<Line['unread']>([], [['no', '7']], [['no', '14']]),
+  });
+  const [title, answers] = [fc.constantFrom('', 'May', 'June'), fc.array(fc.boolean())];
+  const list = fc.tuple(fc.array(row), title);
+  await fc.assert(
+    fc.property(list, list, answers, fc.nat(6), (before, [rows, title], isPaid, count) => {
+      const books = createBooks();
+      books.pay(...before);
+      books.wait(WEEK_HOURS);
+      const asked = books.states(rows, title);
+      expect(asked).not.toContain('paid');
+      // This is `as-paid LINES as-new all`.
+      const named = rows.map((each, at) => ({
+        ...each,
+        settled: asked[at] === 'doubtful' && isPaid[at] ? ('paid' as const) : undefined,
+      }));
+      const run = (count: number) => {
+        const states = books.states(named, title);
+        const all = named.map((each, at) =>
+          states[at] === 'doubtful' ? { ...each, settled: each.settled ?? 'new' } : each,
+        );
+        const isRefused = books
+          .states(all, title)
+          .some((state, at) => all[at]!.settled === 'paid' && state !== 'paid');
+        if (!isRefused) books.pay(all, title, count);
+        return !isRefused;
+      };
+      fc.pre(run(count));
+      books.wait(11);
+      expect([run(Infinity), run(Infinity)]).toEqual([true, true]);
+      const due = named.filter(({ settled }) => !settled).map(({ memo }) => memo);
+      const made = books.payments.slice(before[0].length).map(({ memo }) => memo);
+      expect(made.toSorted()).toEqual(due.toSorted());
+    }),
+  );
+});
+
+it('identical lines get the newest payments first, also those to a replaced key', () => {
+  const books = createBooks();
+  const transfers = ['hours new-bob 1', 'hours bob 1'];
+  books.pay([{ memo: 'shop', transfers }]);
+  books.wait(WEEK_HOURS);
+  books.pay([answered('new')]);
+  books.wait(13);
+  expect(books.match([0, 1, 2].map(() => ({ memo: 'shop', transfers })))).toMatchObject([
+    { candidates: [{ ageMs: 13 * HOUR_MS }] },
+    { candidates: [{ ageMs: (WEEK_HOURS + 13) * HOUR_MS }] },
+    { state: 'new' },
+  ]);
+});
+
+it('a new invoice is shown beside the newest payments, and an old one beside its own', () => {
+  const books = createBooks();
+  for (let week = 0; week < 9; week += 1) {
+    books.wait(WEEK_HOURS);
+    books.pay([dated('shop', String(week), { settled: 'new' })]);
+  }
+  const shown = (day: string) =>
+    books
+      .match([dated('shop', day)])
+      .flatMap((each) =>
+        each.state === 'doubtful'
+          ? each.candidates.map(({ id, differs }) => `${id} ${differs}`)
+          : [],
+      );
+  expect(shown('9')).toEqual([8, 7, 6, 5, 4].map((id) => `${id} columns`));
+  expect(shown('0').slice(0, 2)).toEqual(['0 null', '8 columns']);
+  expect(books.states([dated('shop', '8')])).toEqual(['paid']);
+});
+
+it('a stored answer lasts only while its payment is recent', () => {
+  const books = createBooks();
+  books.pay(['7.10']);
+  books.pay([answered('paid', '7.1')]);
+  expect(books.states(['7.1'])).toEqual(['paid']);
+  books.wait(12);
+  expect(books.states([answered('paid', '7.1')])).toEqual(['paid']);
+  books.pay([answered('paid', '7.1')]);
+  expect(books.states(['7.1'])).toEqual(['doubtful']);
+});
+
+it.each([
+  'eggs YYYY-Www',
+  'YYYY-Www',
+  'week ww YYYY',
+  'YYYY-ww',
+  'ww/YYYY',
+  'YYYY-MM-DD',
+  'DD.MM.YYYY',
+  'DD.MM.YY',
+  'MM/DD/YY',
+  'DD Mon YY',
+])('a weekly list with the memo %j asks nothing for six years', (form) => {
+  const books = createBooks();
+  const rows = Array.from({ length: 6 * 52 }, (_, week) => {
+    const date = new Date(Date.UTC(2026, 0, 5 + 7 * week));
+    const [YYYY = '', MM, DD] = date.toISOString().split(/[-T]/);
+    const ww = String(Math.floor((date.getTime() - Date.parse(YYYY)) / HOUR_MS / WEEK_HOURS) + 1);
+    const parts = {
+      YYYY,
+      YY: YYYY.slice(2),
+      MM,
+      DD,
+      ww: ww.padStart(2, '0'),
+      Mon: date.toUTCString().slice(8, 11),
+    };
+    return form.replace(/YYYY|YY|MM|DD|ww|Mon/g, (name) => parts[name as keyof typeof parts]!);
+  });
+  books.pay(rows);
+  books.wait(3 * WEEK_HOURS);
+  // With another column, a line lists every payment that resembles it. That must be its own only.
+  const asked = books.match(rows.map((memo) => dated(memo, 'x')));
+  expect(asked.filter((each) => each.state !== 'doubtful' || each.candidates.length > 1)).toEqual(
+    [],
+  );
+});
+
+it('a date in another order is doubtful for 20 days, and with another separator for ever', () => {
+  expect(after(['05/09/27'], ['09/05/27'], 19 * 24)).toEqual(['doubtful']);
+  expect(after(['05/09/27'], ['09/05/27'], 21 * 24)).toEqual(['new']);
+  expect(after(['05/09/27'], ['09.05.27', '5/9/2027'], 21 * 24)).toEqual(['doubtful', 'doubtful']);
+});
+
+it('years of equal payments are each looked at a few times, not once for each line', () => {
+  const payments = Array.from({ length: 10_000 }, (_, at) => ({
+    id: String(at) as RecordId,
+    timestamp: at,
+    ageMs: WEEK_HOURS * HOUR_MS,
+    transfer: 'hours bob 1',
+    memo: 'shop',
+    isGivenBack: false,
+  }));
+  let reads = 0;
+  const tags = { get: () => ((reads += 1), ['0'.repeat(32)]), set: () => Promise.resolve() };
+  const lines = Array.from({ length: 1_000 }, (_, at) => lineOf(dated('shop', String(at))));
+  matchLines(lines, '', payments, tags);
+  expect(reads).toBeLessThan(2 * payments.length);
 });
 
 it('a tag is what stores hold already, in any order of the columns', () => {
