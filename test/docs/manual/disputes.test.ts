@@ -82,7 +82,7 @@ beforeAll(async () => {
   // The page explains the advice that follows in its own words.
   fork = coop.block().replace(/(?<=you voted for it\n).*/s, '    ...');
   await coop.carry('alice', 'bob');
-  decided = await coop.run('bob', 'pay alice 1');
+  decided = await coop.run('bob', 'pay alice 1 anyway');
 });
 afterAll(() => coop.close());
 

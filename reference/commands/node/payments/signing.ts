@@ -4,6 +4,7 @@
  */
 import { once } from 'node:events';
 import type { Node } from '#contracts/node.ts';
+import type { Refused } from '#contracts/outcome.ts';
 import { despiteInterrupt, openNode, type OpenNode, type Wait } from '#reference/daemon/ask.ts';
 import type { Home } from '#reference/daemon/home/home.ts';
 import { withSyncForDial } from '#reference/operations/shared/command-lines.ts';
@@ -39,6 +40,8 @@ export const signedEntry =
 
 /** The node of a command that signs. */
 export interface SigningNode extends OpenNode {
+  /** Prints a refusal, and returns the exit code. */
+  refuse(refusal: Refused<string>): number;
   /**
    * Prints an answer and returns the exit code, as `show` does. If `signedIn` finds new records in the answer, a stopped
    * node then delivers them, and a last line says whether a peer has them.
@@ -85,12 +88,13 @@ export const openToSign = (
       return (await import('#reference/daemon/catch-up.ts')).catchUp(home, opened);
     },
   });
+  const refuse: SigningNode['refuse'] = (refusal) =>
+    show(stopped ? { ...refusal, reason: withSyncForDial(refusal.reason) } : refusal, args);
   return {
     ...node,
+    refuse,
     async show(answer, print, signedIn) {
-      if (!answer.ok) {
-        return show(stopped ? { ...answer, reason: withSyncForDial(answer.reason) } : answer, args);
-      }
+      if (!answer.ok) return refuse(answer);
       const signed = signedIn(answer.value);
       if (!signed) return show(answer, args, print);
       // From here on, an error of standard output must not make the command fail, or a script would sign again.

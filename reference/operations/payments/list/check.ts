@@ -1,11 +1,16 @@
 /** The method `ledger.pay.check`, which reports what a list of payments would do. It pays nothing. */
 import * as z from 'zod';
-import { ledgerTopic } from '#contracts/identifiers.ts';
+import { ledgerTopic, type Topic } from '#contracts/identifiers.ts';
 import type { Node } from '#contracts/node.ts';
 import { accepted, refused } from '#contracts/outcome.ts';
 import { asTyped } from '#reference/layers/shared/names/as-typed.ts';
 import { CLOCKS_DIFFER_MS_MAX } from '#reference/node/peers/clocks.ts';
-import { keyWarningOf, paysUnspendably, refusalIfReplaced } from '../../credit/forks.ts';
+import {
+  keyWarningOf,
+  paysUnspendably,
+  refusalIfReplaced,
+  refusalIfUnspendable,
+} from '../../credit/forks.ts';
 import { overLimit } from '../../credit/refusals.ts';
 import { formatAmount, parseAmount } from '../../shared/amounts.ts';
 import { LIST_PAYMENTS_MAX } from '../../shared/limits.ts';
@@ -58,6 +63,9 @@ const createReadLine = (node: Node, columns: readonly string[]) => {
   const findPayee = createFindPayee(node);
   const findMember = createFindMember(node);
   const objections = createObjections(node, columns, findMember);
+  const unspendable = new Map<Topic, string | undefined>();
+  const whyUnspendable = (topic: Topic): string | undefined =>
+    unspendable.getOrInsertComputed(topic, () => refusalIfUnspendable(node, topic)?.reason);
   return (claim: unknown, index: number) => {
     const parsed = listed.safeParse(claim);
     if (!parsed.success) {
@@ -88,6 +96,7 @@ const createReadLine = (node: Node, columns: readonly string[]) => {
       const objection = cell && objections[at]!(cell, planned);
       if (objection) return refused('list_wrong', objection);
     }
+    const ofKey = asked.anyway ? undefined : whyUnspendable(currency.topic);
     return accepted({
       index,
       did,
@@ -95,7 +104,7 @@ const createReadLine = (node: Node, columns: readonly string[]) => {
       amount: amount.value,
       memo: asked.memo ?? '',
       note,
-      unconfirmed: confirmed.ok ? undefined : confirmed.reason,
+      unconfirmed: confirmed.ok ? ofKey : confirmed.reason,
       transfers: transfersOf(node, currency.name, did, amount.value),
       unread: cells.flatMap((cell, at) => (cell === '' ? [] : [[columns[at]!, cell] as const])),
       settled: asked.settled,

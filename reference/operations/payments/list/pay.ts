@@ -8,6 +8,7 @@ import * as z from 'zod';
 import { ledgerTopic, type Did, type RecordId } from '#contracts/identifiers.ts';
 import type { Node, Payment } from '#contracts/node.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
+import { refusalIfUnspendable } from '../../credit/forks.ts';
 import { explainKey } from '../../credit/refusals.ts';
 import { parseAmount } from '../../shared/amounts.ts';
 import { BATCH_PAYMENTS_MAX } from '../../shared/limits.ts';
@@ -57,6 +58,8 @@ const paymentOf = (
   if (!payee.ok) return payee;
   const amount = parseAmount(asked.amount, currency.value.decimals);
   if (!amount.ok) return amount;
+  const unspendable = !asked.anyway && refusalIfUnspendable(node, currency.value.topic);
+  if (unspendable) return unspendable;
   return accepted({
     currency: currency.value.name,
     to: payee.value.did,

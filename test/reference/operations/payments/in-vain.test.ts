@@ -30,20 +30,27 @@ const expectAnywayNeeded = async ({ ask }, node, ways, status: string) => {
   }
 };
 
+/** The first line of a list is refused, and the second has `anyway`. */
+const expectColumnNeeded = async ({ must }, node, to: string, status: string) => {
+  const payments = [
+    { to, amount: '7' },
+    { to, amount: '7', anyway: true },
+  ];
+  expect((await must(node, 'ledger.pay.check', { payments })).wrong).toEqual([
+    { index: 0, reason: expect.stringContaining('"anyway"') },
+  ]);
+  expect(await must(node, 'ledger.pay.list', { payments: payments.toReversed() })).toMatchObject({
+    ids: [expect.any(String)],
+    refusal: { status },
+  });
+};
+
 describe('a payee who is no member', () => {
   it('needs "anyway" each time, until the admission', async () => {
     const made = await village();
-    const { ben, fresh, ask, must, propose } = made;
+    const { ben, fresh, ask, propose } = made;
     await expectAnywayNeeded(made, ben, waysToPay(fresh.did), 'person_not_member');
-    const line = { to: fresh.did, amount: '2' };
-    const { wrong } = await must(ben, 'ledger.pay.check', {
-      payments: [line, { ...line, anyway: true }],
-    });
-    expect(wrong).toEqual([{ index: 0, reason: expect.stringContaining('is no member') }]);
-    expect(await must(ben, 'ledger.pay.list', { payments: [line] })).toMatchObject({
-      ids: [],
-      refusal: { status: 'person_not_member' },
-    });
+    await expectColumnNeeded(made, ben, fresh.did, 'person_not_member');
 
     await propose({ kind: 'member', account: fresh.did, name: 'fay' });
     for (const [method, params] of waysToPay(fresh.did)) {
@@ -88,6 +95,7 @@ describe('a key with a fork', () => {
       ['ledger.refund', refund],
     ];
     await expectAnywayNeeded(made, emil, ways, 'key_forked');
+    await expectColumnNeeded(made, emil, ben.did, 'key_forked');
     expect(
       await ask(emil, 'ledger.pay', { to: 'ben', amount: '1', anyway: true, spendable: true }),
     ).toMatchObject({ status: 'key_forked' });

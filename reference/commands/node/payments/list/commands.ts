@@ -5,16 +5,16 @@
  * The command may be repeated, also after an interruption. A line that was paid in the last `RECENT_HOURS` hours is
  * skipped. One that was paid before that is doubtful, because the same list may be due again.
  */
+import { setImmediate } from 'node:timers/promises';
 import chalk from 'chalk';
 import { Fault } from '#contracts/faults.ts';
 import { accepted, refused, type Outcome } from '#contracts/outcome.ts';
-import { openNode, type OpenNode } from '#reference/daemon/ask.ts';
+import type { OpenNode } from '#reference/daemon/ask.ts';
 import type { Home } from '#reference/daemon/home/home.ts';
 import { keyWarningLines } from '#reference/operations/credit/advice.ts';
 import type { ResultOf } from '#reference/operations/methods.ts';
 import { RECENT_HOURS } from '#reference/operations/payments/list/match.ts';
 import { BATCH_PAYMENTS_MAX } from '#reference/operations/shared/limits.ts';
-import { toldTo } from '#reference/operations/shared/phrases.ts';
 import { unitText } from '#reference/operations/shared/units.ts';
 import { EXIT, exitOf } from '#reference/terminal/exit.ts';
 import { someOf } from '#reference/terminal/printable.ts';
@@ -23,7 +23,7 @@ import { counted, printable, table } from '#reference/terminal/text.ts';
 import { nearest, type ParsedArgs } from '#reference/terminal/words.ts';
 import { printError, printWarning } from '#reference/terminal/print.ts';
 import { show } from '../../subcommand.ts';
-import { canConfirm, confirm } from '../confirm.ts';
+import { openToSign } from '../signing.ts';
 import { askAbout, hasUnknownAge, readAnswers, type Answers } from './doubts.ts';
 import { readList, type Listed, type PaymentList } from './read.ts';
 
@@ -46,7 +46,10 @@ const refuseLines = (
   wrong: Check['wrong'],
   args: ParsedArgs,
 ): number => {
-  const lines = wrong.map(({ index, reason }) => `line ${listed[index]!.line}: ${reason}`);
+  const lines = wrong.map(
+    ({ index, reason }) =>
+      `line ${listed[index]!.line}: ${reason.replace('add the word "anyway"', 'confirm the line')}`,
+  );
   for (const [part, advice] of ADVICE) {
     if (wrong.some(({ reason }) => reason.includes(part))) lines.push(advice);
   }
@@ -168,7 +171,7 @@ const payAll = async (
   const ids: string[] = [];
   let { signed } = first;
   let due = dueIn(listed, first);
-  let [peers, isRunning] = [0, false];
+  let peers = 0;
   const count = due.length;
   const indexes = first.payments.flatMap(({ paid }, index) => (paid === null ? [index] : []));
   const unpaid = indexes.map((index) => listed[index]!);
@@ -183,7 +186,7 @@ const payAll = async (
     if (!batch.ok) return refused(batch.status, `${batch.reason}. ${soFar()}`);
     const { refusal, ids: made } = batch.value;
     ids.push(...made);
-    ({ peers, isRunning } = batch.value);
+    ({ peers } = batch.value);
     signed += made.length;
     due = due.slice(made.length);
     if (refusal === null) continue;
@@ -202,7 +205,7 @@ const payAll = async (
     ({ signed } = again.value);
     due = dueIn(unpaid, again.value);
   }
-  return accepted({ ids, elsewhere: count - ids.length, peers, isRunning });
+  return accepted({ ids, elsewhere: count - ids.length, peers });
 };
 
 /** Warns on standard error, so that a script which pays the same list each week does not skip it unnoticed. */
@@ -235,7 +238,8 @@ export const payList = async (home: Home, args: ParsedArgs): Promise<number> => 
   const list = read.value;
   const listed = list.payments;
   const answers = readAnswers(args, list);
-  await using node = openNode(home);
+  // Ctrl-C is handled below, between two batches.
+  await using node = openToSign(home, args, (request) => request());
   const check = createCheck(node, list, answers, values.has('anyway'));
   const interrupt = new AbortController();
   const stop = (): void => interrupt.abort();
@@ -267,31 +271,29 @@ export const payList = async (home: Home, args: ParsedArgs): Promise<number> => 
         ...keyWarningLines(keyWarning),
       ]);
     }
-    const declined = keyWarning && canConfirm(args) && (await confirm(keyWarning));
-    if (declined) return show(declined, args);
+    // If the table could not be written, the error of standard output ends the process here, before any payment.
+    await setImmediate();
     const stored = await storeAnswers(node, checked.value);
     if (!stored.ok) return show(stored, args);
     // A second Ctrl-C ends the process.
     process.once('SIGINT', stop);
     const paid = await payAll(node, listed, checked.value, check.some, interrupt.signal);
     if (!paid.ok) {
-      const code = show(paid, args);
+      const code = node.refuse(paid);
       return paid.status === 'stopped' ? EXIT.interrupted : code;
     }
-    const { ids, elsewhere, peers, isRunning } = paid.value;
+    const { ids, elsewhere, peers } = paid.value;
     const skipped = payments.length - ids.length;
-    const code = show(
+    const others = `${counted(elsewhere, 'payment was', 'payments were')} made by another command at the same time`;
+    const made = `${counted(ids.length, 'payment is', 'payments are')} signed and stored here`;
+    const code = await node.show(
       accepted({ dry: false, ids, skipped, payments, totals, keyWarning }),
-      args,
-      () => {
-        const others = `${counted(elsewhere, 'payment was', 'payments were')} made by another command at the same time`;
-        const made = `${counted(ids.length, 'payment is', 'payments are')} signed and stored here`;
-        return [
-          ...(elsewhere > 0 ? [others] : []),
-          ...(ids.length > 0 ? [made, toldTo(peers, isRunning)] : ['nothing is left to pay']),
-          ...(canConfirm(args) ? [] : keyWarningLines(keyWarning)),
-        ];
-      },
+      () => [
+        ...(elsewhere > 0 ? [others] : []),
+        ids.length > 0 ? made : 'nothing is left to pay',
+        ...keyWarningLines(keyWarning),
+      ],
+      () => (ids.length > 0 ? { stored: made, count: ids.length, peers } : undefined),
     );
     if (skipped > 0) warnOfSkipped(skipped, payments.length);
     return code;
