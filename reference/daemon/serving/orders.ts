@@ -34,8 +34,10 @@ const STATES: { readonly [status: string]: Failure['state'] } = {
  * The refusals that prove an order unpaid: a preview gives them only after it has found no entry that pays the order.
  */
 const UNPAID = new Set([
+  'key_forked',
   'key_replaced',
   'over_limit',
+  'person_not_member',
   'person_replaced',
   'refunded_in_part',
   'ruled_already',
