@@ -16,11 +16,15 @@ import {
   type Started,
 } from '#test/support/command.ts';
 import {
+  chooseOn,
+  fillOn,
   overflowPx,
+  placeOf,
   reviewOn,
   seriousFindingsOn,
   showing,
   signOn,
+  slowMotionOn,
   textsOf,
 } from '#test/support/live-page.ts';
 
@@ -80,6 +84,10 @@ const timesPaid = async (memo: string) =>
   (await entries()).filter((each) => each.memo === memo).length;
 
 const atStep = (name: string, words = '') => showing(page, `[data-step=${name}]`, words);
+
+/** Expects that the review is still open. A press that signs or cancels replaces it without waiting for the node. */
+const expectUntouched = async (title = 'Check before you sign') =>
+  expect(await textsOf(page, '#step')).toEqual([title]);
 
 /** Signs, and holds back the request or its answer. The returned function loses it. */
 const signAndHold = async (requestStage: string) => {
@@ -193,19 +201,125 @@ describe.skipIf(browserMissing)('the page of a member', () => {
   it('pays once for a double click, and again if she means it', async () => {
     await reviewOn(page, 'ben', '1', 'double');
     await atStep('review');
-    // This is the second click of a double click whose first click asked for the review.
+    await showing(page, '.panel button:not([aria-disabled])', 'Sign and pay');
+    // This is the second click of a very slow double click, whose first click asked for the review.
     await clickSign(2);
     expect(await textsOf(page, '#step')).toEqual(['Check before you sign']);
+    await page.press('Tab');
     await clickSign(1, 2);
     await atStep('paid');
     expect(await timesPaid('double')).toBe(1);
     await reviewOn(page, 'ben', '1', 'double');
     await atStep('review', 'Warning: you paid ben the same');
+    await page.press('Tab');
     await page.evaluate(
       `{ const sign = document.querySelector('.panel .main'); sign.click(); sign.click(); }`,
     );
     await atStep('paid');
     expect(await timesPaid('double')).toBe(2);
+  });
+
+  it.each([
+    [320, 'touch', 150],
+    [390, 'touch', 0],
+    [1280, 'mouse', 0],
+  ] as const)(
+    'ignores repeated presses at %i px by %s, and pays after a pause',
+    async (widthPx, by, words) => {
+      const memo = `twice at ${widthPx}${' word'.repeat(words)}`;
+      await page.resize(widthPx, 740);
+      await reviewOn(page, 'ben', '1', memo);
+      await signOn(page);
+      await atStep('paid');
+      await fillOn(page, 'ben', '1', memo);
+      const { press, pass, requestsTo } = await slowMotionOn(page);
+      const place = await placeOf(page, 'Review payment');
+      await press(by, place);
+      await atStep('review', 'Warning: you paid ben the same');
+      expect(
+        await page.evaluate(`document.querySelector('.transfer').getBoundingClientRect().top`),
+      ).toBeGreaterThan(0);
+      await pass(100);
+      await press(by, place);
+      // Another layout could put either button under the finger.
+      for (const gapMs of [0, 550, 1_000]) {
+        for (const label of ['Sign and pay', 'Cancel']) {
+          await expectUntouched();
+          await pass(gapMs);
+          await press(by, await placeOf(page, label));
+        }
+      }
+      // This press begins too early, and ends late.
+      await press(by, await placeOf(page, 'Sign and pay'), () => pass(2_000));
+      await expectUntouched();
+      expect(await requestsTo('/review')).toBe(1);
+
+      await pass(1_200);
+      await press(by, await placeOf(page, 'Sign and pay'));
+      await atStep('paid');
+      expect(await timesPaid(memo)).toBe(2);
+    },
+  );
+
+  it('counts the pause from the answer of a slow node, and from each new review', async () => {
+    await fillOn(page, 'ben', '1', 'slow');
+    const { press, pass } = await slowMotionOn(page);
+    const tap = async (label: string) => press('touch', await placeOf(page, label));
+    const tapTooSoon = async (title?: string) => {
+      await atStep('review');
+      await pass(1_000);
+      await tap('Sign and pay');
+      await expectUntouched(title);
+      await pass(1_200);
+    };
+    await page.devtools('Fetch.enable', { patterns: [{ urlPattern: '*/review' }] });
+    const paused = page.next('Fetch.requestPaused');
+    await tap('Review payment');
+    await paused;
+    await pass(5_000);
+    await page.devtools('Fetch.disable');
+    await tapTooSoon();
+
+    await type('ann', 'pay', 'ben', '1', 'memo', 'slow');
+    await tap('Sign and pay');
+    await atStep('duplicate');
+    await tap('Close');
+    await pass(1_200);
+    await tap('Review a second payment');
+    await tapTooSoon();
+
+    // The page finds out by itself that the request was lost, and shows the review again.
+    await (
+      await signAndHold('Request')
+    )();
+    await atStep('unknown');
+    await until('the new review', async () => {
+      await page.evaluate(`document.querySelector('[data-step=unknown]') && pass(1_000)`);
+      return (await textsOf(page, '[data-step=review]'))[0];
+    });
+    await tapTooSoon('Nothing is paid yet');
+    expect(await timesPaid('slow')).toBe(1);
+  });
+
+  it('signs nothing for a held or repeated key, and needs no pause after Tab', async () => {
+    await fillOn(page, 'ben', '1', 'keys');
+    const { pass, requestsTo } = await slowMotionOn(page);
+    await page.press('Enter', 5);
+    await atStep('review');
+    for (const key of ['Enter', ' ', 'Enter', ' ']) {
+      await page.press(key, 2);
+      await pass(1_000);
+    }
+    await expectUntouched();
+    // Cancel returns the focus to the form, where the repeated key must not ask for the review again.
+    for (const key of ['Tab', 'Tab', 'Enter', 'Enter']) await page.press(key);
+    expect(await requestsTo('/review')).toBe(1);
+    await pass(1_200);
+    await page.press('Enter');
+    await atStep('review');
+    for (const key of ['Tab', ' ']) await page.press(key);
+    await atStep('paid');
+    expect(await timesPaid('keys')).toBe(1);
   });
 
   it('asks if an equal payment was signed during the review', async () => {
@@ -215,7 +329,7 @@ describe.skipIf(browserMissing)('the page of a member', () => {
     await signOn(page);
     await atStep('duplicate');
     expect(await timesPaid('elsewhere')).toBe(1);
-    await page.click('Review a second payment');
+    await chooseOn(page, 'Review a second payment');
     await signOn(page);
     await atStep('paid');
     expect(await timesPaid('elsewhere')).toBe(2);
@@ -255,7 +369,7 @@ describe.skipIf(browserMissing)('the page of a member', () => {
     await atStep('review');
     // Cancel returns the focus to the button of the payment.
     for (const key of ['Tab', 'Tab', 'Enter']) await page.press(key);
-    await showing(page, 'button:focus', 'Refund');
+    await showing(page, 'button:focus:not([aria-disabled])', 'Refund');
     await page.press('Enter');
     await atStep('review', `You pay ben 4.00 hours back, for entry ${id.slice(0, 8)}.`);
     await (

@@ -40,6 +40,14 @@ export const seriousFindingsOn = async (page: Page): Promise<string[]> => {
     .map(({ id, nodes }) => id + ': ' + nodes[0].html))`);
 };
 
+/** Fills the form on the page of a node. */
+export const fillOn = async (page: Page, to: string, amount: string, memo = ''): Promise<void> => {
+  await showing(page, '.pay form:not([hidden]) button', 'Review payment');
+  for (const [name, text] of Object.entries({ to, amount, memo }))
+    await page.type(`.pay [name=${name}]`, text);
+  await showing(page, '.pay form button:not([aria-disabled])', 'Review payment');
+};
+
 /** Fills the form on the page of a node, and asks for the review. */
 export const reviewOn = async (
   page: Page,
@@ -47,16 +55,81 @@ export const reviewOn = async (
   amount: string,
   memo = '',
 ): Promise<void> => {
-  await showing(page, '.pay form:not([hidden]) button:not([aria-disabled])', 'Review payment');
-  for (const [name, text] of Object.entries({ to, amount, memo }))
-    await page.type(`.pay [name=${name}]`, text);
+  await fillOn(page, to, amount, memo);
   await page.click('Review payment');
 };
 
+/** Clicks a button of a payment's panel. Tab ends the cooldown, so the test need not wait for it. */
+export const chooseOn = async (page: Page, label: string): Promise<void> => {
+  await showing(page, '.panel button', label);
+  await page.press('Tab');
+  await showing(page, '.panel button:not([aria-disabled])', label);
+  await page.click(label);
+};
+
 /** Signs the payment under review. */
-export const signOn = async (page: Page): Promise<void> => {
-  await showing(page, '.panel button:not([aria-disabled])', 'Sign and pay');
-  await page.click('Sign and pay');
+export const signOn = (page: Page): Promise<void> => chooseOn(page, 'Sign and pay');
+
+/** A place in the window, in CSS pixels. */
+export interface Place {
+  readonly x: number;
+  readonly y: number;
+}
+
+/** Scrolls to the button with this text, and returns its middle. */
+export const placeOf = (page: Page, label: string): Promise<Place> =>
+  page.evaluate(`{
+    const button = [...document.querySelectorAll('button')]
+      .find((each) => each.textContent === ${JSON.stringify(label)});
+    button.scrollIntoView({ block: 'nearest' });
+    const { x, y, width, height } = button.getBoundingClientRect();
+    ({ x: x + width / 2, y: y + height / 2 });
+  }`);
+
+/**
+ * Stops the page's timers until it is loaded again, so that the time between two presses is the same on every machine.
+ * Returns the means to let time pass, to press, and to count the page's requests.
+ */
+export const slowMotionOn = async (page: Page) => {
+  await page.evaluate(`{
+    const [timers, clear, send] = [new Map(), clearTimeout, fetch];
+    let [nowMs, lastId] = [0, 1e9];
+    window.setTimeout = (run, ms = 0) => (timers.set(++lastId, { run, atMs: nowMs + ms }), lastId);
+    window.clearTimeout = (id) => timers.delete(id) || clear(id);
+    window.pass = (ms) => {
+      nowMs += ms;
+      for (const [id, { run, atMs }] of [...timers]) if (atMs <= nowMs && timers.delete(id)) run();
+    };
+    window.paths = [];
+    window.fetch = (path, options) => (paths.push(path), send(path, options));
+  }`);
+  let timestamp = Date.now() / 1_000;
+  /** Presses a place, and runs `meanwhile` before the release. The browser counts no two presses as a double click. */
+  const press = async (by: 'touch' | 'mouse', place: Place, meanwhile?: () => Promise<void>) => {
+    timestamp += 1;
+    const send = (touch: string, mouse: string, touchPoints: readonly Place[]) =>
+      by === 'touch'
+        ? page.devtools('Input.dispatchTouchEvent', { type: touch, touchPoints, timestamp })
+        : page.devtools('Input.dispatchMouseEvent', {
+            type: mouse,
+            ...place,
+            button: 'left',
+            clickCount: 1,
+          });
+    // The click of a tap comes some time after the browser has confirmed the touch.
+    await page.evaluate(`void (window.clicked = new Promise((resolve) =>
+      addEventListener('click', () => resolve(), { capture: true, once: true })))`);
+    await send('touchStart', 'mousePressed', [place]);
+    await meanwhile?.();
+    await send('touchEnd', 'mouseReleased', []);
+    await page.evaluate('clicked');
+  };
+  return {
+    press,
+    pass: (ms: number): Promise<void> => page.evaluate(`pass(${ms})`),
+    requestsTo: (path: string): Promise<number> =>
+      page.evaluate(`paths.filter((each) => each === ${JSON.stringify(path)}).length`),
+  };
 };
 
 /** Notes each block that travels from now on. Returns a function that waits until one of these entries has travelled. */

@@ -4,6 +4,7 @@
  * shows them only as text nodes.
  *
  *   scene.ts       the data;  source.ts   how the page gets it
+ *   cooldown.ts    makes buttons ignore a repeated press
  *   sides.ts       which nodes reach each other;  wires.ts   links, and what they carried
  *   attention.tsx, people.tsx, network.tsx, layers.tsx, payments.tsx, details.tsx, controls.tsx   one section each
  */

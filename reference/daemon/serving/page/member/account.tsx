@@ -22,13 +22,6 @@ const MEANINGS = {
 const reachOf = ({ isUnconfirmed, isFinal }: OwnPayment): keyof typeof MEANINGS =>
   isUnconfirmed ? 'only on this computer' : isFinal ? 'final' : 'with peers';
 
-/** The first click of a double click can put another button under the pointer. */
-const ignoreSecondClick = (event: MouseEvent): void => {
-  if (event.detail < 2 || !(event.target instanceof HTMLButtonElement)) return;
-  event.preventDefault();
-  event.stopPropagation();
-};
-
 const Row = ({ payment, paying }: { readonly payment: OwnPayment; readonly paying: Paying }) => {
   const { id, from, to, amount, change, atMs, memo, note, counts, refund } = payment;
   const isOut = change.startsWith('-');
@@ -52,6 +45,7 @@ const Row = ({ payment, paying }: { readonly payment: OwnPayment; readonly payin
             type="button"
             aria-label={`Refund ${amount} to ${from}`}
             disabled={!canBegin(paying)}
+            aria-disabled={paying.isBusy || undefined}
             onClick={beginRefund}
           >
             Refund
@@ -76,7 +70,7 @@ export const Account = ({ node, account, unit, post }: AccountProps) => {
   const shown = isLong ? payments : payments.slice(0, FEW);
   const reaches = new Set(shown.filter(({ counts }) => counts).map(reachOf));
   return (
-    <section class="account" aria-labelledby="account" onClickCapture={ignoreSecondClick}>
+    <section class="account" aria-labelledby="account" {...paying.handlers}>
       <h2 id="account">Your account</h2>
       <dl class="figures">
         <div>

@@ -168,6 +168,8 @@ export const Pay = ({ paying, node, unit }: PayProps) => {
     if (activeElement?.closest('.pay form, .own-payments'))
       opener.current = activeElement as HTMLElement;
     (panel.current ?? opener.current)?.focus();
+    // With a long memo, the panel is higher than the window. The payee and the amount are at its top.
+    panel.current?.querySelector('h4')!.scrollIntoView({ block: 'nearest' });
   }, [step.name === 'unknown' || step]);
 
   const submit = (event: Event): void => {

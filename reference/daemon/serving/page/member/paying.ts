@@ -3,9 +3,12 @@
  *
  * Only a click sends a request to sign. Before that, the tab stores the order. If the answer is lost, or the page is
  * loaded again, it asks the node for a new review of that order, which reports whether the order is paid.
+ *
+ * Each step begins with a cooldown, because it can put another button under a finger that is about to tap again.
  */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { messageOf } from '#contracts/faults.ts';
+import { useCooldown, type Cooldown } from '#reference/picture/live/cooldown.ts';
 import type { Failure, Order, Post, Review, ReviewAnswer, SignAnswer } from '../messages.ts';
 
 /** An order that the node may have signed, and when the member has sent it. */
@@ -26,8 +29,10 @@ export type Step =
 
 export interface Paying {
   readonly step: Step;
-  /** Whether the page waits for the answer to a click. */
+  /** Whether the buttons do nothing now: the page waits for the answer to a click, or the step has only just begun. */
   readonly isBusy: boolean;
+  /** The event handlers for the element that contains all buttons of payments and refunds. */
+  readonly handlers: Cooldown['handlers'];
   review(order: Order): void;
   sign(review: Review): void;
   /** Returns to the form. */
@@ -80,6 +85,7 @@ export const usePaying = (post: Post, accountId: string): Paying => {
   const [isBusy, setBusy] = useState(false);
   /** A second click can come before the page is drawn again. */
   const isLocked = useRef(false);
+  const cooldown = useCooldown();
 
   const ask = <Answer>(path: string, order: Order): Promise<Answer | Failure> =>
     post<Answer>(path, order, ANSWER_MS_MAX).catch((error: unknown) => ({
@@ -95,6 +101,8 @@ export const usePaying = (post: Post, accountId: string): Paying => {
 
   const go = (next: Step): void => {
     if (next.name !== 'unknown') sessionStorage.removeItem(KEY + accountId);
+    // The step `unknown` repeats after each question to the node, and its button must stay usable.
+    if (next.name !== 'unknown' || step.name !== 'unknown') cooldown.start();
     setStep(next);
   };
 
@@ -152,7 +160,8 @@ export const usePaying = (post: Post, accountId: string): Paying => {
 
   return {
     step,
-    isBusy,
+    isBusy: isBusy || cooldown.isActive,
+    handlers: cooldown.handlers,
     review: (order) => void runAlone(() => review(order)),
     sign: (shown) => void runAlone(() => sign(shown)),
     close: () => void runAlone(async () => ({ name: 'form' })),
