@@ -1,13 +1,13 @@
 /** The page of `npm run demo stay` in a real browser, with three real processes that link over QUIC. */
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { createActor, NODE_ALONE, type Actor } from '#reference/commands/node-process.ts';
 import { startDemoPage, type Controls, type DemoPage } from '#reference/commands/demo-page.ts';
 import { foundTogether, introduce } from '#reference/commands/local-cluster.ts';
 import { pageOf, readControl, sceneOf } from '#reference/daemon/serving/client.ts';
 import { browserMissing, openPage, type Page } from '#test/support/browser.ts';
 import { cleanUp, temporary, until } from '#test/support/command.ts';
-import { playPartition, showing, textsOf } from '#test/support/live-page.ts';
+import { placeOf, playPartition, showing, slowMotionOn, textsOf } from '#test/support/live-page.ts';
 
 describe.skipIf(browserMissing)('the page of the demo', () => {
   let actors: Actor[] = [];
@@ -56,6 +56,48 @@ describe.skipIf(browserMissing)('the page of the demo', () => {
     expect(await textsOf(page, '.payments li')).toHaveLength(2);
   });
 
+  it('pays once for repeated presses, and again after a pause or a change', async () => {
+    const other = await openPage(pageOf(server));
+    onTestFinished(() => other.close());
+    await showing(other, 'h1', 'All 3 nodes agree');
+    const { press, pass, requestsTo } = await slowMotionOn(other);
+    const pay = async (by: 'touch' | 'mouse') => press(by, await placeOf(other, 'Pay'));
+    const answered = () => showing(other, '.controls [role=status]', 'alice paid charlie');
+
+    await pay('mouse');
+    await answered();
+    for (const gapMs of [0, 550, 1_000]) {
+      for (const repeat of [
+        () => pay('mouse'),
+        () => pay('touch'),
+        () => other.press('Enter', 3),
+        () => other.press(' '),
+      ]) {
+        await pass(gapMs);
+        await repeat();
+      }
+    }
+    expect(await requestsTo('/act')).toBe(1);
+
+    // The answer to the second payment takes longer than the cooldown.
+    await pass(1_200);
+    await other.devtools('Fetch.enable', { patterns: [{ urlPattern: '*/act' }] });
+    const paused = other.next('Fetch.requestPaused');
+    await pay('touch');
+    await paused;
+    await pass(3_000);
+    await pay('touch');
+    expect(await requestsTo('/act')).toBe(2);
+    await other.devtools('Fetch.disable');
+    await answered();
+
+    await other.type('.controls input', '3');
+    await other.press('Enter', 3);
+    await showing(page, '.payments li', 'alice paid charlie 3.00');
+    expect(await requestsTo('/act')).toBe(3);
+    expect(await textsOf(page, '.payments li')).toHaveLength(5);
+  });
+
   it('does nothing without the token, or for a name that is not in the demo', async () => {
     const act = (token: string, from: string) =>
       fetch(`http://${server.address}/act`, {
@@ -87,6 +129,7 @@ describe.skipIf(browserMissing)('the page of the demo', () => {
     await showing(page, 'h1', 'Both nodes agree');
     await showing(page, '.network', 'alice and charlie: lost');
     expect(await textsOf(page, '.card h3')).toEqual(['alice', 'bob', 'charlie']);
+    await showing(page, '.controls button:not([aria-disabled])', 'Pay');
     await page.click('Pay');
     await showing(page, '.controls [role=alert]', 'The node of charlie does not answer.');
   });

@@ -2,6 +2,7 @@
 import { useState } from 'preact/hooks';
 import { Buttons } from '../page/buttons.tsx';
 import { capital } from '../sentences.ts';
+import { useCooldown } from './cooldown.ts';
 import type { Act, Overview } from './scene.ts';
 import { isCutting, namesOf } from './sides.ts';
 import type { SceneSource } from './source.ts';
@@ -17,23 +18,36 @@ export const Controls = ({ nodes, unit, act }: ControlsProps) => {
   const [[from, to], setPair] = useState([names[0]!, names.at(-1)!] as const);
   const [amount, setAmount] = useState('2');
   const [{ done, refusal }, setResult] = useState<{ done?: string; refusal?: string }>({});
+  /** The last payment, as the status will report it, until its answer comes. */
+  const [awaited, setAwaited] = useState<string>();
+  const cooldown = useCooldown();
   const isCut = nodes.some(isCutting);
 
   /** Performs an act. If it succeeds, a screen reader announces `words`. */
-  const run = (asked: Act, words = ''): void => {
+  const run = (asked: Act, words = ''): Promise<void> => {
     setResult({});
-    void act(asked).then(
+    return act(asked).then(
       (acted) =>
         setResult(acted.ok ? { done: words } : { refusal: `${capital(acted.reason, names)}.` }),
       () =>
         setResult({ refusal: 'There was no answer. Look at the payments before you try again.' }),
     );
   };
+
+  const payment = `${from} paid ${to} ${amount} ${unit}.`;
+  /** A second press does not repeat a payment, neither during the cooldown nor while a slow node has not answered. */
+  const pay = async (): Promise<void> => {
+    cooldown.start();
+    if (awaited === payment) return;
+    setAwaited(payment);
+    await run({ act: 'pay', from, to, amount: amount.trim() }, payment);
+    setAwaited((last) => (last === payment ? undefined : last));
+  };
   const choice = (label: string, value: string, choose: (name: string) => void) => (
     <select
       aria-label={label}
       value={value}
-      onChange={({ currentTarget }) => choose(currentTarget.value)}
+      onInput={({ currentTarget }) => choose(currentTarget.value)}
     >
       {[...new Set([...names, value])].map((name) => (
         <option key={name}>{name}</option>
@@ -45,12 +59,10 @@ export const Controls = ({ nodes, unit, act }: ControlsProps) => {
     <section class="controls" aria-label="Pay, cut and heal">
       <form
         class="buttons"
+        {...cooldown.handlers}
         onSubmit={(event) => {
           event.preventDefault();
-          run(
-            { act: 'pay', from, to, amount: amount.trim() },
-            `${from} paid ${to} ${amount} ${unit}.`,
-          );
+          void pay();
         }}
       >
         {/* Nobody can pay themselves, so the same name on both sides swaps the two. */}
@@ -65,16 +77,18 @@ export const Controls = ({ nodes, unit, act }: ControlsProps) => {
           onInput={({ currentTarget }) => setAmount(currentTarget.value)}
         />
         <span class="unit">{unit}</span>
-        <button class="main">Pay</button>
+        <button class="main" aria-disabled={cooldown.isActive || awaited === payment || undefined}>
+          Pay
+        </button>
       </form>
       <Buttons
         actions={[
           {
             label: 'Cut in two',
             off: isCut,
-            run: () => run({ act: 'cut', side: names.slice(Math.ceil(names.length / 2)) }),
+            run: () => void run({ act: 'cut', side: names.slice(Math.ceil(names.length / 2)) }),
           },
-          { label: 'Heal', off: !isCut, run: () => run({ act: 'heal' }) },
+          { label: 'Heal', off: !isCut, run: () => void run({ act: 'heal' }) },
         ]}
       />
       <span class="spoken" role="status">
