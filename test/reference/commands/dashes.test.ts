@@ -69,7 +69,7 @@ describe('a flag that npm took', () => {
       ]),
     );
     for (const [word, { value }] of words) {
-      if (['verbose', 'audit', 'key'].includes(word)) continue; // These are options of npm itself.
+      if (['verbose', 'offline', 'audit', 'key'].includes(word)) continue; // These are options of npm itself.
       const variable = word.toLowerCase().replaceAll('-', '_');
       expect(mayBeFlag(`npm_config_${variable}`)).toBe(true);
       const expected = value === undefined ? `demo ${word}` : `demo ${word} x`;
