@@ -103,7 +103,6 @@ export const createStack = (options: StackOptions): Stack => {
     isDurable,
     isAdded: (topic) => isLedger(topic) && !founding.includes(topic),
     open: records.open,
-    openUnsigned: unsigned.open,
     noted,
     ownTips: coordination?.ownTips,
   });

@@ -105,6 +105,19 @@ export const genuine = (
   return opened.ok && opened.value.id === id ? opened.value : undefined;
 };
 
+/** The canonical text of a record, in the parts before, between and after its id and its signature. */
+const RECORD_TEXT =
+  /^(.*?),"id":"([0-9a-f]{64})"(,"kind":.*),"signature":"[\w-]{85}[AQgw]"(,"timestamp":.*)$/s;
+
+/**
+ * Whether a stored text is still that of the record with this id. An id is the hash of the canonical text without the
+ * id and the signature, so this needs no parsing. The signature is not verified.
+ */
+export const matchesId = (content: Pick<Content, 'hash'>, id: RecordId, text: string): boolean => {
+  const [, before, named, between, after] = RECORD_TEXT.exec(text) ?? [];
+  return named === id && content.hash(`${before}${between}${after}`) === id;
+};
+
 /** Reads a store that has all records of the tally. It may have more, because the tally is written after the commit. */
 const readWhole = async (
   source: RecordSource,

@@ -35,7 +35,7 @@ import { createArchive, type Archive } from './archive.ts';
 import type { Arrivals, Resumed } from './resume-point.ts';
 import {
   entriesUnder,
-  genuine,
+  matchesId,
   valueOf,
   type Found,
   type RecordSource,
@@ -97,6 +97,8 @@ export interface RecordStore {
   read(id: RecordId): SignedRecord | undefined;
   /** Works like `read`, but without the cache: it finds committed records, and those that are not durable yet. */
   stored(id: RecordId): SignedRecord | undefined;
+  /** Whether `stored` finds a record, or has found it since the start. It is faster, because it parses nothing. */
+  isIntact(id: RecordId): boolean;
   /**
    * The writes that store a record, which can be read at once. `depth` is its depth in the topic. The caller must call
    * `durable` when the commit is durable.
@@ -162,8 +164,6 @@ export interface RecordStoreOptions extends Pick<RecordSource, 'content' | 'owne
   readonly store: DurableStore;
   /** The tallies that were kept outside the store (`acknowledging.ts`). */
   readonly noted: Tallies | undefined;
-  /** Validates a record like `open`, but does not verify the signature. */
-  readonly openUnsigned: RecordSource['open'];
   /** Whether a topic keeps all its records. */
   readonly isDurable: (topic: Topic) => boolean;
   /** Whether a topic is the ledger of a currency that the stewards added. */
@@ -175,7 +175,7 @@ export interface RecordStoreOptions extends Pick<RecordSource, 'content' | 'owne
 }
 
 export const createRecordStore = (options: RecordStoreOptions): RecordStore => {
-  const { store, content, owner, open, openUnsigned, isDurable, isAdded, noted } = options;
+  const { store, content, owner, open, isDurable, isAdded, noted } = options;
   /** The records that were passed to `keep` and may not be durable yet. */
   const uncommitted = new Map<RecordId, SignedRecord>();
   const cache = new Map<RecordId, SignedRecord>();
@@ -191,6 +191,8 @@ export const createRecordStore = (options: RecordStoreOptions): RecordStore => {
 
   /** False while the records before a resume point are not checked. */
   let isChecked = true;
+  /** The own records that were read and found intact while `isChecked` was false. */
+  const intact = new Set<RecordId>();
   let arrivals: Arrivals = { ids: [], topics: [] };
 
   const arrived = ({ id, topic }: SignedRecord): void => {
@@ -220,12 +222,17 @@ export const createRecordStore = (options: RecordStoreOptions): RecordStore => {
     }
   };
 
+  const textOf = (id: RecordId): string | undefined => founding.text(id) ?? added.text(id);
+
   const stored = (id: RecordId): SignedRecord | undefined => {
     const underWay = recent.get(id) ?? uncommitted.get(id);
     if (underWay) return underWay;
-    const text = founding.text(id) ?? added.text(id);
-    if (!isChecked) return genuine({ content, open: openUnsigned }, id, text);
-    return text === undefined ? undefined : valueOf<SignedRecord>(`record/${id}`, text);
+    const text = textOf(id);
+    if (text === undefined) return undefined;
+    if (!isChecked && !matchesId(content, id, text)) return undefined;
+    const record = valueOf<SignedRecord>(`record/${id}`, text);
+    if (!isChecked && record.author === owner) intact.add(id);
+    return record;
   };
 
   return {
@@ -265,6 +272,7 @@ export const createRecordStore = (options: RecordStoreOptions): RecordStore => {
     },
     async holds(tally) {
       isChecked = await founding.holds(tally);
+      intact.clear();
       return isChecked;
     },
     entries(topic) {
@@ -286,6 +294,8 @@ export const createRecordStore = (options: RecordStoreOptions): RecordStore => {
       }
     },
     stored,
+    isIntact: (id) =>
+      intact.has(id) || uncommitted.has(id) || matchesId(content, id, textOf(id) ?? ''),
     read(id) {
       const known = cache.get(id);
       if (known) return known;

@@ -17,12 +17,12 @@ import type { Events } from '../operator/events.ts';
 import { isLedger } from '../topics/policies.ts';
 
 /** The number of own records that are checked before the check yields to other work. */
-const SLICE_RECORDS = 64;
+const SLICE_RECORDS = 512;
 
 export interface ResumePointWriterOptions extends Packers {
   readonly self: Did;
   readonly host: Pick<Host, 'store' | 'log'>;
-  readonly store: Pick<RecordStore, 'arrivals' | 'tallies' | 'stored' | 'holds'>;
+  readonly store: Pick<RecordStore, 'arrivals' | 'tallies' | 'isIntact' | 'holds'>;
   /** The point from which the node started. Undefined if it read all records. */
   readonly point: ResumePoint | undefined;
   /** The number of records in a page. The point advances when this many records have arrived after it. */
@@ -40,7 +40,7 @@ export interface ResumePointWriter {
   check(): Promise<boolean>;
   /**
    * Calls `run` once the node's own records are checked, immediately if they already are. If the check fails, it calls
-   * `lost` with a `Fault` instead.
+   * `lost` with a `Fault` instead. It does not begin the check of the other records.
    */
   whenOwnChecked(run: () => void, lost: (error: Error) => void): void;
   stop(): void;
@@ -53,7 +53,8 @@ export const createResumePointWriter = (options: ResumePointWriterOptions): Resu
   /** Becomes false if some arrivals could not be packed into a page, because a later page would leave a gap. */
   let canMove = true;
   let unchecked: 'own' | 'others' | undefined = resumed && 'own';
-  let checks: { readonly own: Promise<void>; readonly all: Promise<boolean> } | undefined;
+  let ownCheck: Promise<void> | undefined;
+  let wholeCheck: Promise<boolean> | undefined;
   let isStopped = false;
 
   const move = (): void => {
@@ -79,9 +80,10 @@ export const createResumePointWriter = (options: ResumePointWriterOptions): Resu
   const checkOwn = async (): Promise<void> => {
     for (const [topic, { knowledge }] of gossips) {
       const ids = isLedger(topic) ? knowledge.run(self, 1, knowledge.clock().get(self) ?? 0) : [];
-      for (const [index, id] of ids.entries()) {
+      // The store is sorted by id, so in this order it unpacks each of its blocks only once.
+      for (const [index, id] of ids.toSorted().entries()) {
         if (index % SLICE_RECORDS === 0) await pause();
-        if (knowledge.has(id) && !store.stored(id))
+        if (knowledge.has(id) && !store.isIntact(id))
           throw new Error(`own record ${id} is damaged or missing`);
       }
     }
@@ -108,22 +110,22 @@ export const createResumePointWriter = (options: ResumePointWriterOptions): Resu
     throw new Fault('store_failed', reason, { cause });
   };
 
-  const checksOf = ({ tally }: ResumePoint): NonNullable<typeof checks> => {
-    if (checks) return checks;
-    const own = checkOwn().catch(fail);
-    const all = own.then(() => checkOthers(tally).catch(fail)).catch(() => false);
-    return (checks = { own, all });
-  };
+  const ownChecked = (): Promise<void> => (ownCheck ??= checkOwn().catch(fail));
+
+  const allChecked = ({ tally }: ResumePoint): Promise<boolean> =>
+    (wholeCheck ??= ownChecked()
+      .then(() => checkOthers(tally).catch(fail))
+      .catch(() => false));
 
   return {
     start() {
       move();
-      if (resumed) checksOf(resumed);
+      if (resumed) void allChecked(resumed);
     },
     isChecking: () => unchecked !== undefined,
-    check: () => (resumed ? checksOf(resumed).all : Promise.resolve(true)),
+    check: () => (resumed ? allChecked(resumed) : Promise.resolve(true)),
     whenOwnChecked(run, lost) {
-      if (resumed && unchecked === 'own') checksOf(resumed).own.then(run, lost);
+      if (unchecked === 'own') ownChecked().then(run, lost);
       else run();
     },
     stop: () => void (isStopped = true),
