@@ -172,6 +172,10 @@ export interface HistoryRow {
   readonly change: bigint;
 }
 
+/** What a search looks for: the records whose id begins with `prefix`, or those that refund an entry in `refunding`. */
+export type HistorySearch =
+  { readonly prefix: string } | { readonly refunding: ReadonlySet<RecordId> };
+
 /** Why the ledger refuses the heads of a checkpoint, in order of precedence. */
 export const CUT_STATUSES = [
   'head_unknown',
@@ -277,6 +281,8 @@ export interface Ledger {
    * whose timestamp is before `since`, and all but the last `count`.
    */
   history(topic: Topic, account: Did, since?: number, count?: number): readonly RecordId[];
+  /** The records of `history` that a search finds. If a ledger gives no answer, the node reads the whole history. */
+  search?(topic: Topic, account: Did, search: HistorySearch): readonly RecordId[] | undefined;
 }
 
 /**

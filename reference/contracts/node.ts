@@ -15,7 +15,15 @@ import type { Did, Json, NetworkId, RecordId, Topic } from './identifiers.ts';
 import type { Membership } from './joining.ts';
 import type { Knowledge } from './knowledge.ts';
 import type { LayerReport } from './layers.ts';
-import type { Conflict, Credit, Dispute, HistoryRow, LedgerStatus, Verdict } from './ledger.ts';
+import type {
+  Conflict,
+  Credit,
+  Dispute,
+  HistoryRow,
+  HistorySearch,
+  LedgerStatus,
+  Verdict,
+} from './ledger.ts';
 import type { MergeDecision } from './merge.ts';
 import type { Outcome, Refused } from './outcome.ts';
 import type { PeerExchange } from './peer-exchange.ts';
@@ -357,6 +365,8 @@ export interface Node extends NodeCurrencies, NodeDelivery, NodeReplicas {
    * others, only the last `count` are returned.
    */
   history(topic: Topic, account: Did, since?: number, count?: number): readonly HistoryRow[];
+  /** The rows of `history` that a search finds. With the reference ledger, it reads no other record. */
+  searchHistory(topic: Topic, account: Did, search: HistorySearch): readonly HistoryRow[];
   /**
    * Reads the change feed of an account: its new and changed entries and rulings, in the order of arrival. The cost
    * does not grow with the ledger.

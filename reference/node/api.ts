@@ -104,6 +104,7 @@ export const createApi = (options: ApiOptions): Node => {
     provided: (topic, account) => ledger.provided?.(topic, account) ?? 0n,
     verdict: (id) => ledger.verdict(id),
     history: queries.history,
+    searchHistory: queries.searchHistory,
     feed: options.feed,
     judged: queries.judged,
     chronicle: queries.chronicle,

@@ -137,7 +137,7 @@ export const createNode = async (options: NodeOptions): Promise<Node> => {
     ledger,
     council,
     gossips,
-    history: stack.history,
+    histories: stack.histories,
     createLedgerAndCouncil: stack.createLedgerAndCouncil,
     latestNow: () => clocks.possible().latest,
   });

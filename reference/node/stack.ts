@@ -22,7 +22,7 @@ import { talliesIn } from './durable/acknowledging.ts';
 import { createRecordStore, type RecordStore } from './durable/record-store.ts';
 import { createLedgers, type Ledgers } from './currencies/ledgers.ts';
 import type { NodeOptions } from './options.ts';
-import { createHistory } from './operator/history.ts';
+import { createHistories, type Histories } from './operator/history.ts';
 import {
   COUNCIL_POLICY,
   createPolicies,
@@ -46,7 +46,7 @@ const UNDATED = [WAITING_TOPIC, ADDRESS_TOPIC];
 export interface LedgerAndCouncil {
   readonly ledger: Ledgers;
   readonly council: CouncilLayer;
-  readonly history: Node['history'];
+  readonly histories: Histories;
 }
 
 /** The layers of one node, with the store and the policies that they use. */
@@ -112,7 +112,7 @@ export const createStack = (options: StackOptions): Stack => {
   const createLedgerAndCouncil = (): LedgerAndCouncil => {
     const rules = (): AddedCurrencyRules => council.addedCurrencies;
     const ledger = createLedgers({ create: layers.ledger, genesis, rules });
-    const history = createHistory(ledger, read);
+    const histories = createHistories(ledger, read);
     const council = layers.council({
       self,
       genesis,
@@ -120,12 +120,12 @@ export const createStack = (options: StackOptions): Stack => {
       ledger,
       swarm,
       isDid,
-      history,
+      history: histories.history,
       added: ledger,
     });
-    return { ledger, council, history };
+    return { ledger, council, histories };
   };
-  const { ledger, council, history } = createLedgerAndCouncil();
+  const { ledger, council, histories } = createLedgerAndCouncil();
 
   const policies = createPolicies(self, [
     ...founding.map(ledgerPolicy),
@@ -184,7 +184,7 @@ export const createStack = (options: StackOptions): Stack => {
   return {
     ledger,
     council,
-    history,
+    histories,
     content,
     frames,
     records,

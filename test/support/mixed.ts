@@ -9,8 +9,9 @@
  */
 import { COUNCIL_TOPIC } from '#contracts/certificates.ts';
 import { ledgerTopic, type Topic } from '#contracts/identifiers.ts';
-import type { NodeCount } from '#contracts/node.ts';
+import type { Node, NodeCount } from '#contracts/node.ts';
 import { createNode } from '#reference/node/node.ts';
+import { searchRows } from '#reference/node/operator/history.ts';
 import type { Cluster, ClusterOptions, NodePlace } from '#reference/sim/cluster.ts';
 import { nodeOf, runUntil, startCluster } from './clusters.ts';
 import { releasedProgram } from './released.ts';
@@ -47,7 +48,10 @@ export const mixture = async (isOld = isOdd) => {
       members.add(given.signer.did);
       if (!isOld(index)) return createNode(given);
       // Tests call today's methods on a released node, which serves every key.
-      return Object.assign(await released.createNode(given), { membership: () => 'member' });
+      const node = await released.createNode(given);
+      const searchHistory: Node['searchHistory'] = (topic, account, search) =>
+        searchRows(node.history(topic, account), search);
+      return Object.assign(node, { membership: () => 'member', searchHistory });
     },
     log(node, { event, fields: { peer, detail } }) {
       // A connection may break off within a frame.

@@ -135,6 +135,8 @@ export const createDisputes = (rows: Rows, stands: (entry: StoredEntry) => boole
         if (group.delete(id) && group.size === 0) refunds.delete(about);
       }
     },
+    /** The records that name this entry as the one that they refund, whether they count or not. */
+    refundsOf: (entry: RecordId): readonly RecordId[] => [...(refunds.get(entry) ?? [])],
     /** Notes that the stewards have ruled on this dispute. The dispute itself may arrive later. */
     markRuled: (id: RecordId): void => void ruled.add(id),
     /** The accepted disputes of a topic that no fork excludes, oldest first. */

@@ -45,7 +45,7 @@ import {
 import { rebookBy } from './fork-choice.ts';
 import { createDisputes, disputeOrRefundOf } from './disputes.ts';
 import { creditAfter, contextOf, missingOf } from './validation-context.ts';
-import { findEntry, verdictAt, type StoredEntry } from './stored-entry.ts';
+import { findEntry, netsAt, verdictAt, type StoredEntry } from './stored-entry.ts';
 import { referenceValidator, type Validator } from './validation.ts';
 import { createLimits } from './limits.ts';
 import { packRows, unpackRows } from './packing.ts';
@@ -222,6 +222,17 @@ export const ledgerWith =
           .filter((row) => timestamps.at(row) >= since)
           .sort(byTime)
           .slice(-count)
+          .map((row) => ids.at(row));
+      },
+      search(topic, did, search) {
+        const named = stateOf(topic).accounts.get(did);
+        const found =
+          'prefix' in search
+            ? ids.startingWith(search.prefix)
+            : [...search.refunding].flatMap(disputes.refundsOf).map((id) => ids.rowOf(id)!);
+        return found
+          .filter((row) => netsAt(rows, row).some(({ account }) => account === named))
+          .sort(byTime)
           .map((row) => ids.at(row));
       },
     };

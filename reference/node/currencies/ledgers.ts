@@ -124,6 +124,7 @@ export const createLedgers = (options: LedgersOptions): Ledgers => {
     conflicts: (topic, authors) => of(topic).conflicts(topic, authors),
     disputes: (topic) => of(topic).disputes(topic),
     history: (topic, account, since, count) => of(topic).history(topic, account, since, count),
+    search: (topic, account, search) => of(topic).search?.(topic, account, search),
 
     open(topic) {
       followed.add(topic);

@@ -3,9 +3,9 @@
  */
 import { Fault } from '#contracts/faults.ts';
 import type { Did, RecordId } from '#contracts/identifiers.ts';
-import type { HistoryRow, Ledger } from '#contracts/ledger.ts';
+import type { HistoryRow, HistorySearch, Ledger } from '#contracts/ledger.ts';
 import type { Node } from '#contracts/node.ts';
-import { netsOf, type SignedRecord } from '#contracts/records.ts';
+import { netsOf, type EntryBody, type SignedRecord } from '#contracts/records.ts';
 
 /** The amount by which an entry changes the balance of an account, in minor units. */
 const changeOf = ({ body }: SignedRecord, account: Did): bigint =>
@@ -22,10 +22,25 @@ export const judgedBy = (
   settled: ledger.isSettled(record.id),
 });
 
-export const createHistory = (
-  ledger: Pick<Ledger, 'history' | 'verdict' | 'standing' | 'isSettled'>,
+/** The rows that a search finds, in their order. */
+export const searchRows = (
+  rows: readonly HistoryRow[],
+  search: HistorySearch,
+): readonly HistoryRow[] =>
+  rows.filter(({ record: { id, body } }) => {
+    if ('prefix' in search) return id.startsWith(search.prefix);
+    const { refunds } = body as EntryBody;
+    return refunds !== undefined && search.refunding.has(refunds);
+  });
+
+/** The queries about the history of an account. */
+export type Histories = Pick<Node, 'history' | 'searchHistory'>;
+
+/** Makes the queries. They throw a Fault `store_inconsistent` if `read` lacks a record of the ledger. */
+export const createHistories = (
+  ledger: Pick<Ledger, 'history' | 'search' | 'verdict' | 'standing' | 'isSettled'>,
   read: (id: RecordId) => SignedRecord | undefined,
-): Node['history'] => {
+): Histories => {
   const stored = (id: RecordId): SignedRecord => {
     const record = read(id);
     if (!record)
@@ -37,11 +52,17 @@ export const createHistory = (
     const counts = verdict.status === 'accepted' && standing === 'stands';
     return { record, verdict, standing, settled, change: counts ? changeOf(record, account) : 0n };
   };
-  return (topic, account, since = -Infinity, count = Infinity) => {
+  const history: Node['history'] = (topic, account, since = -Infinity, count = Infinity) => {
     const ids = ledger.history(topic, account, since, count);
     // The search begins at the end, because most queries are about the last days of a history of many years.
     const before =
       since === -Infinity ? -1 : ids.findLastIndex((id) => stored(id).timestamp < since);
     return ids.slice(Math.max(before + 1, ids.length - count)).map((id) => row(account, id));
+  };
+  return {
+    history,
+    searchHistory: (topic, account, search) =>
+      ledger.search?.(topic, account, search)?.map((id) => row(account, id)) ??
+      searchRows(history(topic, account), search),
   };
 };

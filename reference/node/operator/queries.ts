@@ -14,7 +14,7 @@ import type { RecordStore } from '../durable/record-store.ts';
 import { isDurable, isLedger, type Policies } from '../topics/policies.ts';
 import { gossipOf, type Gossips } from '../topics/gossips.ts';
 import { createChronicles } from './chronicle.ts';
-import { judgedBy } from './history.ts';
+import { judgedBy, type Histories } from './history.ts';
 
 export interface QueriesOptions {
   readonly content: Content;
@@ -24,7 +24,7 @@ export interface QueriesOptions {
   readonly ledger: Ledger;
   readonly reconciliation: Reconciliation;
   readonly council: Pick<CouncilLayer, 'accepted' | 'chain'>;
-  readonly history: Node['history'];
+  readonly histories: Histories;
   /** Returns an upper bound for the current time. */
   readonly latestNow: () => number;
   /**
@@ -42,6 +42,7 @@ export interface QueriesOptions {
 export type Queries = Pick<
   Node,
   | 'history'
+  | 'searchHistory'
   | 'judged'
   | 'chronicle'
   | 'conflicts'
@@ -137,7 +138,7 @@ export const createQueries = (options: QueriesOptions): Queries => {
   return {
     knowledge,
     topics: () => [...gossips].map(view),
-    history: options.history,
+    ...options.histories,
     judged: (id) => judgedBy(ledger, read(id)),
     chronicle,
 

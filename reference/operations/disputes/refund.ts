@@ -3,14 +3,14 @@ import * as z from 'zod';
 import { currencyIn, ledgerTopic } from '#contracts/identifiers.ts';
 import type { HistoryRow, Node } from '#contracts/node.ts';
 import { accepted, refused, type Refused } from '#contracts/outcome.ts';
-import type { EntryBody, SignedRecord } from '#contracts/records.ts';
+import type { SignedRecord } from '#contracts/records.ts';
 import { quoted } from '#reference/terminal/text.ts';
 import { gist } from '../council/gist.ts';
 import { replacedAlready } from '../council/replacements.ts';
 import { keyWarningOf } from '../credit/forks.ts';
 import { explainRefusal } from '../credit/refusals.ts';
 import { unmovedIds } from '../credit/unmoved.ts';
-import { rulingsIn } from '../payments/journal.ts';
+import { isCounting, rulingsIn } from '../payments/journal.ts';
 import { awaitTurn, previewOf } from '../payments/preview.ts';
 import { formatAmount } from '../shared/amounts.ts';
 import { idPrefix, refundableOf } from '../shared/entries.ts';
@@ -49,11 +49,9 @@ const ruledAlready = (
  * by mistake.
  */
 const refundsOf = (node: Node, { id, topic }: SignedRecord): readonly HistoryRow[] =>
-  node.history(topic, node.did).filter(({ record, verdict, standing }) => {
-    const counts = verdict.status === 'accepted' && standing === 'stands';
-    const { refunds } = record.body as EntryBody;
-    return counts && record.author === node.did && refunds === id;
-  });
+  node
+    .searchHistory(topic, node.did, { refunding: new Set([id]) })
+    .filter((row) => isCounting(row) && row.record.author === node.did);
 
 export const giving = z.strictObject({
   entry: idPrefix,

@@ -58,12 +58,12 @@ type Found = Outcome<HistoryRow, 'entry_unknown' | 'entry_ambiguous'>;
 /** An entry that names one of these accounts, in any currency, by its id or the beginning of it. */
 const entryIn = (node: Node, prefix: string, accounts: readonly Did[]): Found => {
   const rows = node.network.genesis.currencies.flatMap(({ name }) =>
-    accounts.flatMap((account) => node.history(ledgerTopic(name), account)),
+    accounts.flatMap((account) => node.searchHistory(ledgerTopic(name), account, { prefix })),
   );
   // An entry may name two of the accounts.
   const byId = new Map(rows.map((row) => [row.record.id, row]));
   return onlyOne(
-    [...byId.values()].filter(({ record }) => record.id.startsWith(prefix)),
+    [...byId.values()],
     {
       what: `entry ${prefix} that names this node's account`,
       unknown: 'entry_unknown',

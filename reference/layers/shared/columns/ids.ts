@@ -85,6 +85,21 @@ export class Ids<Id extends string> {
     return this.removed.size === 0 ? rows : rows.filter((row) => this.isHeld(row));
   }
 
+  /** The rows whose ids begin with `prefix`, in ascending order. Of most ids, it compares only the first word. */
+  startingWith(prefix: string): number[] {
+    // Two digits make a byte. The mask selects the bytes of the first word that the prefix has in full.
+    const digits = prefix.slice(0, Math.min(8, prefix.length - (prefix.length % 2)));
+    const firstWordOf = (start: string): number =>
+      want(start.padEnd(DIGITS, '0')) ? wanted[0]! : 0;
+    const [word, mask] = [firstWordOf(digits), firstWordOf('f'.repeat(digits.length))];
+    const rows: number[] = [];
+    for (let row = 1, { next } = this; row < next; row++) {
+      const mayMatch = (this.words.at(row * WORDS) & mask) === word || this.oddIds.has(row);
+      if (mayMatch && this.isHeld(row) && this.at(row).startsWith(prefix)) rows.push(row);
+    }
+    return rows;
+  }
+
   /** Gives an id the next row, and returns that row. The caller must not add an id that is in the map already. */
   add(id: Id): number {
     const row = this.next;

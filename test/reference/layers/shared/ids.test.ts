@@ -14,6 +14,8 @@ const TEXTS = [
   '',
 ];
 
+const PREFIXES = ['', 'a', 'a1', '1f', '1ff', 'a'.repeat(9), '2'.padEnd(64, 'f'), 'gg', 'AA'];
+
 test('whatever is added and removed, each id has its row and each row its id', async () => {
   const alike = fc.property(fc.array(fc.constantFrom(...TEXTS), { size: 'large' }), (toggled) => {
     const [ids, plain] = [new Ids<string>(), new Map<string, number>()];
@@ -24,6 +26,10 @@ test('whatever is added and removed, each id has its row and each row its id', a
     }
     expect(TEXTS.map((id) => ids.rowOf(id))).toEqual(TEXTS.map((id) => plain.get(id)));
     expect(ids.held().map((row) => [ids.at(row), row])).toEqual([...plain]);
+    for (const prefix of PREFIXES) {
+      const rows = [...plain].flatMap(([id, row]) => (id.startsWith(prefix) ? row : []));
+      expect(ids.startingWith(prefix).join()).toBe(rows.join());
+    }
     expect(ids.size).toBe(plain.size);
   });
   await fc.assert(alike, { numRuns: 50 });
