@@ -16,7 +16,7 @@ import { currency, currencyOf, memo, ok, person } from '../shared/method.ts';
 import { linkedMembers, nameOf } from '../shared/people.ts';
 import { short } from '../shared/phrases.ts';
 import { unitOf } from '../shared/units.ts';
-import { earlierPayments, equalEntries, transfersOf, type Earlier } from './earlier.ts';
+import { equalEntries, lastEqualPayment, type Earlier } from './earlier.ts';
 import { createFindPayee } from './payee.ts';
 import { awaitTurn, previewOf } from './preview.ts';
 
@@ -48,16 +48,8 @@ const twiceText = (payee: string, before: Earlier, nowMs: number): string => {
 };
 
 /** An equal payment of the last minutes that was not given back. */
-const recentTwin = (
-  node: Node,
-  { currency, to, amount, memo = '', refunds }: Payment,
-): Earlier | undefined => {
-  if (refunds) return undefined;
-  const transfers = transfersOf(node, currency, to, amount);
-  return earlierPayments(node, node.now() - TWICE_MS, [currency]).findLast(
-    (each) => transfers.includes(each.transfer) && each.memo === memo && !each.isGivenBack,
-  );
-};
+const recentTwin = (node: Node, draft: Payment): Earlier | undefined =>
+  draft.refunds ? undefined : lastEqualPayment(node, draft, node.now() - TWICE_MS);
 
 const readPayment = (node: Node, asked: Asked) => {
   const found = currencyOf(node, asked.currency);
