@@ -32,6 +32,7 @@ import { commandLines } from '#reference/operations/shared/command-lines.ts';
 import { dataWords, type Home } from './home/home.ts';
 import { openNotes, readHomeNetwork, readIdentity } from './home/key-and-genesis.ts';
 import { recall } from './home/remembered.ts';
+import { indexInBackground } from './payment-index.ts';
 import { blockedPortAdvice, isBlockedPort } from './serving/blocked-ports.ts';
 import type { Changes } from './serving/changes.ts';
 import { portOf } from './serving/client.ts';
@@ -166,7 +167,12 @@ export const componentsOf = (options: DaemonOptions, stop?: () => void) => {
   const network = createComponent({
     name: 'network',
     needs: [node],
-    open: () => options.connect?.(node.value) ?? node.value.start(listen, options.peers),
+    async open() {
+      const address = await (options.connect?.(node.value) ??
+        node.value.start(listen, options.peers));
+      void indexInBackground(node.value);
+      return address;
+    },
     close: () => node.value.stop(),
   });
 
