@@ -28,6 +28,7 @@ const benches: { readonly [name: string]: () => Promise<Bench> } = {
   layers: async () => (await import('./layers.ts')).layers,
   transport: async () => (await import('./transport.ts')).transport,
   start: async () => (await import('./start.ts')).start,
+  pay: async () => (await import('./pay.ts')).pay,
   list: async () => (await import('./list.ts')).list,
   feed: async () => (await import('./feed.ts')).feed,
   demo: async () => (await import('./demo.ts')).demo,
@@ -41,7 +42,15 @@ const benches: { readonly [name: string]: () => Promise<Bench> } = {
 };
 
 /** The benchmarks that take minutes. They run only when they are named. */
-const PATIENT: readonly string[] = ['delivery', 'explore', 'feed', 'rest', 'soak', 'workbench'];
+const PATIENT: readonly string[] = [
+  'delivery',
+  'explore',
+  'feed',
+  'pay',
+  'rest',
+  'soak',
+  'workbench',
+];
 
 const optionSpec: OptionSpec = {
   full: {
