@@ -125,12 +125,15 @@ const forkWarningOf = (node: Node, { record, settled }: HistoryRow): { forkWarni
   };
 };
 
+/** Reads a refund when the node may sign, because a peer may first bring a refund that another directory has signed. */
+const readInTurn = async (node: Node, entry: HistoryRow, asked: z.infer<typeof giving>) =>
+  (await awaitTurn(node, currencyIn(entry.record.topic))) ?? readRefund(node, entry, asked);
+
 export const previewRefund = async (node: Node, asked: z.infer<typeof giving>) => {
   const found = refundableOf(node, asked.entry);
   if (!found.ok) return found;
   const entry = found.value;
-  const read =
-    (await awaitTurn(node, currencyIn(entry.record.topic))) ?? readRefund(node, entry, asked);
+  const read = await readInTurn(node, entry, asked);
   if (!read.ok) return read;
   const preview = previewOf(node, read.value.currency, read.value.draft);
   return preview.ok ? ok({ ...preview.value, ...forkWarningOf(node, entry) }) : preview;
@@ -139,7 +142,7 @@ export const previewRefund = async (node: Node, asked: z.infer<typeof giving>) =
 export const refund = async (node: Node, asked: z.infer<typeof giving>) => {
   const found = refundableOf(node, asked.entry);
   if (!found.ok) return found;
-  const read = readRefund(node, found.value, asked);
+  const read = await readInTurn(node, found.value, asked);
   // Programs expect one status, `refunded_already`, after a partial refund and after a whole one.
   if (!read.ok)
     return read.status === 'refunded_in_part' ? refused('refunded_already', read.reason) : read;

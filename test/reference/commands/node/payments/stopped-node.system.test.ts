@@ -52,15 +52,19 @@ it('continues the chain of another directory, although the first peer is behind 
   await expect.poll(() => changesOn(ines)).toEqual(['+1.00', '+2.00', '+5.00']);
 });
 
-it('also waits for the peer in a program that starts and pays at once', async () => {
-  const { start } = await oldDirectory();
+it('knows the refund of another directory in a program that starts and signs at once', async () => {
+  const { start, pay, carry, must } = await oldDirectory();
+  const entry = await pay('pia', 'otto 4');
+  await carry('pia', 'otto', 'laptop');
+  await must('laptop', `refund ${entry}`);
+  await carry('laptop', 'ines');
   const ines = await start('ines');
   const otto = await start('otto', { peers: [ines.address] });
   const beganMs = performance.now();
-  await otto.ask('ledger.pay', { to: 'ines', amount: '5' });
-  const isLate = performance.now() - beganMs >= DIGEST_WAIT_MS_MAX;
+  const { code } = await otto.ask('ledger.refund', { entry }).catch((error) => error);
   // On a busy machine, the wait may end before the peer has answered.
-  expect(isLate || (await changesOn(otto)).join() === '-1.00,-2.00,-5.00').toBe(true);
+  const isLate = performance.now() - beganMs >= DIGEST_WAIT_MS_MAX;
+  expect(code).toBeOneOf(isLate ? ['refunded_already', undefined] : ['refunded_already']);
 });
 
 it('asks a member whose address it has learned, unless it shares none', async () => {
