@@ -62,6 +62,8 @@ export const createFindPayee = (node: Node): FindPayee => {
         `${asTyped(typed)} is this node itself: nobody owes themselves`,
       );
     }
+    // Two new accounts of one list may be one account with a typing mistake.
+    if (!isMeant) known.add(did);
     const refusal = isMeant ? undefined : refusalIfNoMember(node, did);
     if (refusal) return refusal;
     if (accounts.has(did)) return accepted({ did });

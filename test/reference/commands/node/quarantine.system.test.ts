@@ -248,7 +248,9 @@ describe('npm run node quarantine', () => {
 describe('npm run node dispute', () => {
   it('files, shows and settles: Alice gives back what Bob disputes', async () => {
     const filed = await say('dispute', payment.id.slice(0, 10), 'reason', 'never\u202edone');
-    expect(filed.out).toMatch(/^dispute [0-9a-f]{16} about entry [0-9a-f]{16} is stored here\n$/);
+    expect(filed.out).toMatch(
+      /^dispute [0-9a-f]{16} about entry [0-9a-f]{16} is stored here\nno peer has it/,
+    );
     expect((await say('disputes')).out).toMatch(
       /open +alice +[0-9a-f]{16} +nothing +0\.00 +hours +never\?done\nentry [0-9a-f]{16} gave alice 10\.00 hours\. To give it back, type: npm run node refund [0-9a-f]{16} data \S+\n$/,
     );

@@ -75,7 +75,7 @@ describe.skipIf(!isRoot)('a disk that is full', () => {
       refusal(4, 'store_failed', /backup.*The disk is full: make room on it/),
     );
     let paid = 0;
-    while ((await inProcess('pay', PEER, '0.01', 'data', home)).code === 0) paid += 1;
+    while ((await inProcess('pay', PEER, '0.01', 'anyway', 'data', home)).code === 0) paid += 1;
     expect((await daemon.ended).cause?.message).toMatch(/the disk is full\. Make room on it/);
     expect(await inProcess('status', 'data', home)).toEqual(
       refusal(4, 'store_failed', /home\/store.*the disk is full\. Make room on it/),
@@ -84,7 +84,7 @@ describe.skipIf(!isRoot)('a disk that is full', () => {
     const { code, out } = await inProcess('verify', 'data', home);
     expect(code).toBe(0);
     expect(Number.parseInt(out, 10)).toBeGreaterThanOrEqual(paid);
-    expect((await inProcess('pay', PEER, '0.01', 'data', home)).code).toBe(0);
+    expect((await inProcess('pay', PEER, '0.01', 'anyway', 'data', home)).code).toBe(0);
   });
 });
 
@@ -125,7 +125,7 @@ describe.skipIf(!hasExfat)('an exFAT stick', () => {
     };
     await say('init', 'sealed', 'network', 'x');
     const daemon = await start(home);
-    await say('pay', PEER, '1');
+    await say('pay', PEER, '1', 'anyway');
     await say('open', 'garden:plans');
     await say('snapshot', 'verify');
     await say('export', join(disk, 'lines'));
@@ -138,7 +138,7 @@ describe.skipIf(!hasExfat)('an exFAT stick', () => {
       mount();
       // What is looked at first gets the first inodes.
       for (const name of names) execFileSync('ls', ['-l', join(home, name)]);
-      await say('pay', PEER, '1');
+      await say('pay', PEER, '1', 'anyway');
     }
   });
 });

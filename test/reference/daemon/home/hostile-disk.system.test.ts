@@ -48,7 +48,7 @@ beforeAll(async () => {
   });
   const to = 'did:key:z6MkiTBz1ymuepAQ4HEHYSF1H8quG5GLVVQR3djdX3mDooWp';
   for (const amount of ['0.01', '0.02', '0.03', '0.04'])
-    await inProcess('pay', to, amount, 'data', home);
+    await inProcess('pay', to, amount, 'anyway', 'data', home);
 });
 afterAll(cleanUp);
 afterAll(() => daemon.stop());

@@ -85,7 +85,9 @@ describe('a backup of a running node', () => {
       readdirSync(at('alice')).filter((name) => !['snapshot.previous', 'home-mark'].includes(name)),
     );
     expect(await selfOf('moved')).toEqual(wanted);
-    expect(await say('moved', 'pay', 'bob', '1')).toEqual(refusal(1, 'home_copied', /peer/));
+    expect(await say('moved', 'pay', 'bob', '1', 'offline')).toEqual(
+      refusal(1, 'home_copied', /peer/),
+    );
     const moved = await startNode('moved', bob.address);
     await until('a peer to answer', async () =>
       (await say('moved', 'pay', 'bob', '1')).code === 0 ? true : undefined,

@@ -120,7 +120,7 @@ describe('the new key', () => {
   });
 
   it('disputes nothing that names neither of its keys', async () => {
-    const paid = resultOf<{ id: string }>(await ask('pay', other, '1', 'json'));
+    const paid = resultOf<{ id: string }>(await ask('pay', other, '1', 'anyway', 'json'));
     await carry(anna, fresh);
     expect(await say('dispute', paid.id, 'reason', 'x')).toEqual(
       refusal(1, 'unauthorised', /is no party of entry/),

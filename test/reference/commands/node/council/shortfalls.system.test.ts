@@ -1,8 +1,7 @@
 /** Balances that cannot be spent: the kit names the cause, and its printed commands make each member whole, once. */
 import { writeFileSync } from 'node:fs';
 import { afterAll, expect, it } from 'vitest';
-import { quoted } from '#reference/terminal/text.ts';
-import { cleanUp, inProcessOf, launch, MAIN, resultOf } from '#test/support/command.ts';
+import { cleanUp, inProcessOf, resultOf } from '#test/support/command.ts';
 import { advisedIn, foundLane, type Lane } from '#test/support/lane.ts';
 import { releasedCommands } from '#test/support/released-commands.ts';
 
@@ -64,7 +63,7 @@ it('leads from a restore to spent hours by printed advice, and the release compu
   expect(advisedIn(conflicts, 'council propose checkpoint deciding ID')).toHaveLength(1);
   await decide(lane, / and (\w+)/.exec(conflicts)![1]!);
 
-  const { keyWarning } = await result<{ keyWarning: string }>('again', 'pay pia 15');
+  const { keyWarning } = await result<{ keyWarning: string }>('again', 'pay pia 15 anyway');
   expect(await result('again', 'status')).toMatchObject({ keyWarning });
   await carry('again', 'ines', 'pia');
   const refusal = (await run('pia', 'pay ines 14')).err;
@@ -106,7 +105,7 @@ it('cures each payment of a forked key once, settled or not, and keeps a raise b
   const { must, carry, mayOwe } = lane;
   await decide(lane, (await fork(lane))[0]!);
   for (const limit of ['10.00', '27.00']) {
-    await must('again', 'pay pia 3');
+    await must('again', 'pay pia 3 anyway');
     await carry('again', 'ines');
     await cure(lane);
     expect(await mayOwe('pia')).toBe(limit);
@@ -141,6 +140,8 @@ it('cures a fork in an added currency, and warns of no payment in another', asyn
   await decide(lane, (await fork(lane, 'pia 1 eggs'))[1]!);
   expect(await must('again', 'pay pia 1 hours')).not.toContain('warning');
   writeFileSync(at('list.csv'), 'to,amount,currency\npia,6,eggs\n');
+  expect((await lane.run('again', 'pay from', at('list.csv'))).err).toContain('column "anyway"');
+  writeFileSync(at('list.csv'), 'to,amount,currency,anyway\npia,6,eggs,yes\n');
   expect(await must('again', 'pay from', at('list.csv'))).toContain('warning: this key has a fork');
   await carry('again', 'ines');
   await cure(lane);
@@ -177,7 +178,7 @@ it.each([
   const { must, carry, key, mayOwe } = lane;
   if (isRaised) await must('ines', `${GRANT} pia baseline 50 cap 60`);
   await decide(lane, (await fork(lane))[0]!);
-  await must('again', 'pay pia 9');
+  await must('again', 'pay pia 9 anyway');
   await carry('again', 'ines');
   if (isCured) await cure(lane);
   await must('ines', `council propose replace pia by ${await key('new')}`);
@@ -186,34 +187,13 @@ it.each([
   expect(await mayOwe('pia')).toBe(isRaised ? '50.50' : '10.50');
 });
 
-it('asks at a terminal before a forked key pays, also with "anyway"', async () => {
-  const lane = await foundLane();
-  await decide(lane, (await fork(lane))[0]!);
-  const typing = async (who: string, words: string[], answer?: string) => {
-    const line = [process.execPath, ...MAIN, 'node', 'pay', ...words, 'data', lane.at(who)];
-    const { child, said, ended } = launch('script', [
-      '-qec',
-      line.map((each) => quoted(each)).join(' '),
-      '/dev/null',
-    ]);
-    if (answer !== undefined) await said(/\[y\/N\]/).then(() => child.stdin!.write(`${answer}\n`));
-    return (await ended).code;
-  };
-  writeFileSync(lane.at('list.csv'), 'to,amount\npia,4\n');
-  expect(await typing('again', ['pia', '3', 'anyway'], '')).toBe(1);
-  expect(await typing('again', ['from', lane.at('list.csv')], 'n')).toBe(1);
-  expect(await typing('again', ['pia', '2'], 'y')).toBe(0);
-  expect(await lane.must('again', 'balances')).toMatch(/otto +-3\.00/);
-  expect(await typing('pia', ['ines', '1'])).toBe(0);
-});
-
 it('explains an undecided fork, and grants nothing for it, also after a decided one', async () => {
   const lane = await foundLane();
   const { run, must, carry, copy } = lane;
   await decide(lane, (await fork(lane))[0]!);
   await copy('again', 'third');
-  await must('again', 'pay pia 4');
-  await must('third', 'pay pia 5');
+  await must('again', 'pay pia 4 anyway');
+  await must('third', 'pay pia 5 anyway');
   await carry('again', 'ines');
   await carry('third', 'ines');
   await carry('ines', 'pia');

@@ -302,7 +302,7 @@ describe('a list of payments', () => {
       [similarTo(stranger), '1'],
     ]);
     expect((await ask('ben', 'pay', 'from', alike)).err).toMatch(
-      /1 line .*\n {2}line 3: .*only a character or two differ/,
+      /2 lines .*\n {2}line 2: .*is no member.*\n {2}line 3: .*only a character or two differ/,
     );
     expect((await ask('ben', 'balances')).out).toBe(before);
   });
@@ -379,7 +379,10 @@ it('a list is paid to its end if nobody reads the answer', async () => {
     directory,
   ]);
   child.stdout!.destroy();
-  expect(await ended).toMatchObject({ code: 0, err: '' });
+  expect(await ended).toMatchObject({
+    code: 0,
+    err: expect.stringMatching(/^warning: 250 payments are signed and stored here.*EPIPE/),
+  });
   expect((await inProcess('balances', 'data', directory)).out).toMatch(/^bob +\+25\.00/m);
 });
 
