@@ -461,7 +461,7 @@ describe('two nodes', () => {
   it('end on SIGTERM with 0 and no control.json, and send later what was paid meanwhile', async () => {
     expect(await end(alice!, 'SIGTERM')).toMatchObject({ code: 0 });
     expect(existsSync(join(a, 'control.json'))).toBe(false);
-    const paid = await inProcess('pay', 'bob', '4', 'data', a);
+    const paid = await inProcess('pay', 'bob', '4', 'offline', 'data', a);
     expect(paid.out).toMatch(
       /no peer has it yet: it goes out when this node runs; to send it now: npm run node sync data .*\n$/,
     );
@@ -539,6 +539,8 @@ describe('two nodes', () => {
     const control = JSON.parse(good) as { readonly address: string };
     // The node answers only when Ctrl-C was heard.
     const slow = createServer((request, response) => {
+      // A command that has waited for a second asks whether the node is alive.
+      if (request.url === '/probe') return void response.end();
       void (async () => {
         const body = await textOf(request);
         paying.child.kill('SIGINT');

@@ -104,7 +104,7 @@ test('a steward decides a fork in eur by the same command as in hours', async ()
   expect((await inProcess('council', 'status', 'data', anna)).out).toContain(
     'only in eur: make payments final',
   );
-  await ask('pay', 'Ben', '1', 'eur');
+  await ask('pay', 'Ben', '1', 'eur', 'anyway');
 });
 
 test('freeze names the currencies in which the account goes on', async () => {

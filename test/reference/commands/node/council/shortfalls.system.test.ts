@@ -1,6 +1,7 @@
 /** Balances that cannot be spent: the kit names the cause, and its printed commands make each member whole, once. */
 import { writeFileSync } from 'node:fs';
 import { afterAll, expect, it } from 'vitest';
+import { quoted } from '#reference/terminal/text.ts';
 import { cleanUp, inProcessOf, resultOf } from '#test/support/command.ts';
 import { advisedIn, foundLane, type Lane } from '#test/support/lane.ts';
 import { releasedCommands } from '#test/support/released-commands.ts';
