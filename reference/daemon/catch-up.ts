@@ -24,7 +24,7 @@ import { transportOf } from './transports.ts';
 const CATCH_UP_MS_MAX = 2_000;
 const POLL_MS = 10;
 
-/** The addresses that a person has given, and then those from peer exchange. Each member's first address comes first. */
+/** The addresses that a person has given, and then those from peer exchange, beginning with each member's first. */
 const rememberedPeers = (node: Node, file: StartFile, listening: string): readonly Candidate[] => {
   const given = file.peers.filter((each) => transportOf(each) === rememberedTransport(file));
   const members = file.isShared === false ? [] : [...node.peerExchange.storedAddresses(listening)];

@@ -7,9 +7,10 @@
  * the peer has. If a peer claims more records of this key than this node has, the node waits until they arrive, but not
  * longer than `CATCHING_UP_MS_MAX`. So a Byzantine peer can delay a node, but cannot stop it.
  *
- * If no peer is connected or being dialled, a payment is signed at once. A vote is not, if there are other stewards: one
- * vote decides nothing, and a second vote for the same certificate number does harm. So in the council's topic, at least
- * one member must have answered, unless the owner has overruled the wait with the command `claim` since the start.
+ * If no peer is connected or being dialled, a payment is signed at once. A vote is not, if there are other stewards:
+ * one vote decides nothing, and a second vote for the same certificate number does harm. So in the council's topic, at
+ * least one member must have answered, unless the owner has overruled the wait with the command `claim` since the
+ * start.
  */
 import { Fault } from '#contracts/faults.ts';
 import type { Cancel, Host } from '#contracts/host.ts';

@@ -3,7 +3,7 @@
  * acknowledges a debt.
  */
 import * as z from 'zod';
-import type { Topic } from '#contracts/identifiers.ts';
+import { ledgerTopic, type Topic } from '#contracts/identifiers.ts';
 import type { Node, Payment } from '#contracts/node.ts';
 import { accepted, refused } from '#contracts/outcome.ts';
 import { counted } from '#reference/terminal/text.ts';
@@ -39,6 +39,8 @@ export const payment = z.strictObject({
 
 /** A payment that is made twice within this time may be a mistake. */
 const TWICE_MS = 5 * 60_000;
+/** The search for such a payment goes back about this many own records, so that it stays fast after a long list. */
+const TWICE_RECORDS = 500;
 
 type Asked = z.infer<typeof payment>;
 
@@ -48,8 +50,14 @@ const twiceText = (payee: string, before: Earlier, nowMs: number): string => {
 };
 
 /** An equal payment of the last minutes that was not given back. */
-const recentTwin = (node: Node, draft: Payment): Earlier | undefined =>
-  draft.refunds ? undefined : lastEqualPayment(node, draft, node.now() - TWICE_MS);
+const recentTwin = (node: Node, draft: Payment): Earlier | undefined => {
+  if (draft.refunds) return undefined;
+  const held = node.knowledge(ledgerTopic(draft.currency));
+  const sequence = (held.clock().get(node.did) ?? 0) - TWICE_RECORDS;
+  const [oldest] = sequence > 0 ? held.run(node.did, sequence, sequence) : [];
+  const oldestMs = oldest ? node.judged(oldest).record.timestamp : 0;
+  return lastEqualPayment(node, draft, Math.max(oldestMs, node.now() - TWICE_MS));
+};
 
 const readPayment = (node: Node, asked: Asked) => {
   const found = currencyOf(node, asked.currency);

@@ -1,5 +1,5 @@
 /**
- * The steps that all commands share which sign in a ledger: `pay`, `refund`, `dispute` and `contract run`. A stopped node
+ * The common steps of the commands that sign in a ledger: `pay`, `refund`, `dispute` and `contract run`. A stopped node
  * asks its remembered peers first, and sends them the new records afterwards.
  */
 import { once } from 'node:events';
@@ -43,8 +43,8 @@ export interface SigningNode extends OpenNode {
   /** Prints a refusal, and returns the exit code. */
   refuse(refusal: Refused<string>): number;
   /**
-   * Prints an answer and returns the exit code, as `show` does. If `signedIn` finds new records in the answer, a stopped
-   * node then delivers them, and a last line says whether a peer has them.
+   * Prints an answer and returns the exit code, as `show` does. If `signedIn` finds new records in the answer, a
+   * stopped node then delivers them, and a last line says whether a peer has them.
    */
   show<Value extends object>(
     answer: MethodAnswer<Value>,
