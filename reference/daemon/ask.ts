@@ -121,16 +121,16 @@ const refuseRunning = async (control: Control): Promise<never> => {
 export const openNode = (home: Home, options: OpenOptions = {}): OpenNode => {
   const { wait = (request) => request(), onlyStopped = false, prepare } = options;
   let offline: Node | undefined;
-  /** Whether the node was opened without a store. Only a method that changes something creates a missing store. */
+  /** Whether the node was opened without a store. A missing store is created only for a change, or for `prepare`. */
   let isStoreless = false;
   const askStore: Ask = async (method, params) => {
     const { methods, runMethod } = await import('#reference/operations/methods.ts');
     const { changes } = methods[method];
     if (!offline || (isStoreless && changes)) {
       await offline?.stop();
-      isStoreless = !changes && !(await hasStore(home.storePath));
+      isStoreless = !changes && !prepare && !(await hasStore(home.storePath));
       offline = await openStoreOf(home, isStoreless);
-      const refusal = isStoreless ? undefined : await prepare?.(offline);
+      const refusal = await prepare?.(offline);
       if (refusal) return refusal;
     }
     if (NEED_ALL_RECORDS.has(method) && !(await offline.check())) {

@@ -27,7 +27,8 @@ import { openToSign } from '../signing.ts';
 import { askAbout, hasUnknownAge, readAnswers, type Answers } from './doubts.ts';
 import { readList, type Listed, type PaymentList } from './read.ts';
 
-const ANSWER_WORDS = ['as-new', 'as-paid'];
+/** The options that a stray word may be a mistake for. */
+const LIST_WORDS = ['as-new', 'as-paid', 'dry', 'anyway', 'offline'];
 
 type Check = ResultOf<'ledger.pay.check'>;
 
@@ -226,8 +227,7 @@ export const payList = async (home: Home, args: ParsedArgs): Promise<number> => 
   if (values.has('refunds')) throw new Fault('usage', '"refunds" goes with a single payment');
   const stray = rest[0] ?? (values.has('memo') ? 'memo' : undefined);
   if (stray !== undefined) {
-    const meant =
-      nearest(stray, ANSWER_WORDS) ?? ANSWER_WORDS.find((word) => word === `as-${stray}`);
+    const meant = nearest(stray, LIST_WORDS) ?? LIST_WORDS.find((word) => word === `as-${stray}`);
     const advice = meant
       ? `unknown option "${stray}"; did you mean "${meant}"?`
       : `"${stray}" belongs in the file, as a column`;

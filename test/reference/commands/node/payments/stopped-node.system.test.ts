@@ -111,6 +111,19 @@ it('delivers a payment and a list, but nothing with "offline"', async () => {
   expect(await must('ines', 'ledger conflicts')).toContain('undecided');
 });
 
+it('asks before it checks the first list of a new directory, whose payee has joined later', async () => {
+  const { start, must, run, key, at } = await oldDirectory();
+  await must('ines', `council propose member ${await key('fay')} name fay`);
+  const ines = await start('ines');
+  await updateStartFile(homeAt(at('pia')), () => ({ peers: [ines.address] }));
+  writeFileSync(at('list.csv'), 'to,amount\nfay,1\n');
+  expect((await run('pia', 'pay from', at('list.csv'), 'ofline')).err).toContain('"offline"?');
+  await until('a list that knows fay', async () => {
+    const { code } = await run('pia', 'pay from', at('list.csv'), 'dry');
+    return code === 0 || undefined;
+  });
+});
+
 it('pays if no remembered peer answers, and if its remembered address is gone', async () => {
   const { start, remember, run } = await oldDirectory();
   const { address, stop } = await start('pia');
